@@ -79,6 +79,7 @@ print_progress() {
 
 # runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
 runbook_command() {
+  if [[ $1 = status && ${KVORUM_RUN-} = *' run' ]]; then echo "${KVORUM_RUN% run} status" && return; fi
   if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
 }
 

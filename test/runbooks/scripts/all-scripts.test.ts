@@ -388,6 +388,7 @@ describe('the last lines', () => {
   test.each([
     [{}, 'Run ./status.sh.'],
     [{ KVORUM_RUN }, `Run ${KVORUM_RUN} status.`],
+    [{ KVORUM_RUN: 'npx kvorum run' }, 'Run npx kvorum status.'],
     [{ KVORUM_RUN, LANG: 'ru_RU.UTF-8' }, `Запустите ${KVORUM_RUN} status.`],
     [underApply, 'Done.'],
   ])('of a success, with %j', async (env, last) => {

@@ -70,6 +70,7 @@ expand_runbooks() {
   expanded=$1 runbooks=''
   while [[ $expanded =~ $RUNBOOK_TAG([A-Za-z0-9._-]+)$RUNBOOK_TAG ]]; do
     tag=${BASH_REMATCH[0]} name=${BASH_REMATCH[1]}
+    if [[ $name = status && ${2-} = *' run' ]]; then expanded=${expanded//"$tag./status.sh"/"${2% run} status"}; fi
     if [ -n "${2-}" ]; then expanded=${expanded//"$tag./$name.sh"/"$2 $name"}; fi
     expanded=${expanded//"$tag"/}
     if [ "$name" != status ]; then runbooks+=${runbooks:+, }$name; fi
