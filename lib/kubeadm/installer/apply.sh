@@ -139,7 +139,7 @@ show_updates() {
 }
 
 apply() {
-  local host used=() members=() new=() changed=()
+  local host used=() members=() new=() changed=() verdict='Checks passed. '
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
@@ -163,7 +163,9 @@ apply() {
   fi
   stop_on_problems
 
-  [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
+  # `kvorum apply` has already shown the result of --check.
+  if [ -n "${KVORUM_RUN_FOLDER-}" ] && ! $only_check; then verdict=''; fi
+  [ ${#new[@]} = 0 ] || echo "${verdict}To install and join: ${new[*]}"
   show_updates "${changed[@]}"
   [ "${#new[@]}${#changed[@]}" != 00 ] || echo "All ${skipped:+other }hosts are up to date."
   $only_check || change_hosts

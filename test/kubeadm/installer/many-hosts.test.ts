@@ -252,6 +252,14 @@ describe('a new cluster', () => {
     const env = () => ({ KVORUM_RUN_FOLDER: join(hosts(), 'run') });
     beforeEach(() => mkdirSync(env().KVORUM_RUN_FOLDER));
 
+    it('says once that the checks have passed', async () => {
+      const runs = [await apply(create('--check'), env()), await apply(create(), env())];
+      expect(runs.map(({ text }) => /^.*To install and join/m.exec(text)?.[0])).toEqual([
+        'Checks passed. To install and join',
+        'To install and join',
+      ]);
+    });
+
     it('checks each host once', async () => {
       for (const args of [create('--check'), ['--check-hosts', ...NAMES], create('--check')]) {
         expect(await apply(args, env())).toMatchObject({ code: 0 });
