@@ -116,7 +116,7 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: Termi
     describeUnsent(cluster, options.skipsManifests) +
     section('apply stops unless the cluster already runs this release:', validateAssumedRelease(cluster)) +
     steps +
-    describeOpenRows(cluster.name, manual)
+    describeOpenRows(cluster.name, manual, true)
   );
 }
 

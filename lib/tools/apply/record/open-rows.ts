@@ -52,10 +52,12 @@ function formatUncompared({ deployed, wanted }: ClusterOutput, { target }: Row):
 }
 
 /** Lists the rows that stay in the plan, with what each one needs. */
-export function describeOpenRows(name: string, rows: readonly Row[]): string {
+export function describeOpenRows(name: string, rows: readonly Row[], isDryRun = false): string {
+  const manual = isDryRun ? 'No step would make these changes' : 'No step has made these changes';
   const groups = [
     ['deletion', 'apply deletes nothing. Delete these objects yourself, then run it again'],
     ['manifest', 'These manifests were not applied. Once they are, run `kvorum accept --ordinary`'],
+    ...(isDryRun ? [['interactive', 'apply makes these changes only in a terminal'] as const] : []),
   ] as const;
   const rest = rows.filter(
     (row) => row.effect !== 'held back' && groups.every(([delivery]) => delivery !== row.delivery),
@@ -63,7 +65,7 @@ export function describeOpenRows(name: string, rows: readonly Row[]): string {
   const isCompared = ({ effect }: Row): boolean => effect !== 'not compared';
   const parts = [
     ...groups.map(([delivery, title]) => [title, rows.filter((row) => row.delivery === delivery)] as const),
-    [`No step has made these changes. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
+    [`${manual}. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
     [
       `The lock does not have these values yet. If the cluster has them, run \`kvorum accept ${name}\``,
       rest.filter((row) => !isCompared(row)),
