@@ -281,3 +281,11 @@ describe('an object with several definitions', () => {
     expect([obstacle, program]).toEqual([undefined, expect.stringContaining("'1.34.1'")]);
   });
 });
+
+it.each([
+  ['a cluster', 'v1.76.3', '1.76.3', { ...NODES, 'a.yaml': stream(...PLATFORM, INSTALL) }],
+  ['a cluster', '1.76', '1.76', { ...NODES, 'a.yaml': stream(...PLATFORM, INSTALL) }],
+  ['a chart', '1.76.3', '1.76.3', { 'group.yaml': GROUP }],
+])('the program for %s keeps the release of --deckhouse %s', (_, given, written, files) => {
+  expect(imported(files, '--deckhouse', given).program).toContain(`DeckhouseRelease.of('${written}')`);
+});

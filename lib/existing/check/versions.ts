@@ -17,13 +17,18 @@ export interface KnownVersion {
   readonly origin: string;
   /** Whether neither the user nor the files name it. */
   readonly isGuess?: boolean;
+  /** The version with its patch number, if the user has named one. */
+  readonly patchVersion?: string;
 }
 
 const GIVEN = 'as given';
 
 /** The release that files are checked against. Undefined if they have no Deckhouse objects. */
 export function deckhouseOf({ objects }: Inventory, given: string | undefined): KnownVersion | undefined {
-  if (given !== undefined) return { version: DeckhouseRelease.of(given).version, origin: GIVEN };
+  if (given !== undefined) {
+    const { version, patch, patchVersion } = DeckhouseRelease.of(given);
+    return { version, origin: GIVEN, ...(patch !== undefined && { patchVersion }) };
+  }
   const all = DeckhouseRelease.all();
   for (const object of objects) {
     const minor = Number(/^v?1\.([1-9]\d{0,2})\b/.exec(namedRelease(object) ?? '')?.[1]);

@@ -86,7 +86,7 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
   const manager = settingsOf('control-plane-manager');
   const { auditPolicyEnabled } = fieldsAt(manager, 'apiserver');
   const distribution = newOf('Deckhouse', {
-    release: staticCall('DeckhouseRelease', 'of', release.version),
+    release: staticCall('DeckhouseRelease', 'of', release.patch === undefined ? release.version : release.patchVersion),
     existingCredentials,
     install: unlessEmpty(install),
     init: take('InitConfiguration'),

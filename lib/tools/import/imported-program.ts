@@ -77,7 +77,9 @@ function clusterOrChart(input: ImportInput): ImportedProgram {
 function plainChart(draft: Draft): ImportedProgram {
   const { deckhouse } = draft.input.verdict;
   const release =
-    deckhouse === undefined ? [] : [staticCall('DeckhouseRelease', 'of', deckhouse.version).call('setFor', SCOPE)];
+    deckhouse === undefined
+      ? []
+      : [staticCall('DeckhouseRelease', 'of', deckhouse.patchVersion ?? deckhouse.version).call('setFor', SCOPE)];
   addParts(draft, [newOf('Chart', APP, draft.input.name).declare('scope'), ...release]);
   return { draft, trial: acknowledgedTrial(draft) };
 }
@@ -92,7 +94,7 @@ function wholeCluster(draft: Draft): ImportedProgram {
   const props =
     deckhouse === undefined
       ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
-      : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
+      : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.patchVersion ?? deckhouse.version));
   if (props === undefined)
     throw new IncompleteClusterError(
       'the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration: import again with --context, or add the output of `kubectl -n kube-system get configmap kubeadm-config -o yaml`',
