@@ -33,6 +33,16 @@ it('writes a program into a new folder, and prints the next steps', () => {
   expect(JSON.stringify(manifest)).not.toContain('"*"');
 });
 
+it('names the current folder in words', () => {
+  const start = process.cwd();
+  process.chdir(root());
+  try {
+    expect(kvorum('init', '--yes').out).toContain(' in the current folder.\n');
+  } finally {
+    process.chdir(start);
+  }
+});
+
 it('names the cluster with --name, in every file', () => {
   expect(kvorum('init', at('new'), '--yes', '--name', 'eu-1', '--infrastructure', 'libvirt').code).toBe(0);
   const { [ARCHIVE]: _archive, ...texts } = textsBelow(at('new'));

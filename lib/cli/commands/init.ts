@@ -123,5 +123,6 @@ function nextSteps(given: string, files: readonly string[]): string {
     ['npm run preview', 'writes all files to preview/, with placeholders for secrets'],
     ['npm test', ''],
   ].map(([command = '', description = '']) => `  ${description === '' ? command : `${command}   # ${description}`}\n`);
-  return `Created ${files.join(', ')} in ${toPrintable(given)}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
+  const place = given === '.' ? 'the current folder' : toPrintable(given);
+  return `Created ${files.join(', ')} in ${place}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
 }
