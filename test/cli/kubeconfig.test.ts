@@ -8,6 +8,7 @@ import { ClusterApp, MultiMasterCluster } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
+import { fetchAdminCredentials } from '../../lib/tools/kubeconfig/admin-credentials';
 import { CLOUDS, inCloud } from '../deckhouse/clouds';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { freshFolder, modeOf, newFolder, removeFolder } from '../support/folders';
@@ -66,6 +67,16 @@ const run = (distribution: string, ...args: readonly string[]) =>
   kvorumRuns('kubeconfig', '--output', join(program, distribution, 'kvorum.out'), '--file', at('kube/config'), ...args);
 const written = () => load(readFileSync(at('kube/config'), 'utf8'));
 const withServer = (server: string) => ({ clusters: [{ cluster: { server, 'tls-server-name': 'kubernetes' } }] });
+
+it('tells a terminal which masters it has given up on', () => {
+  master('10.77.0.12');
+  const terminal = { isTTY: true, write: jest.fn() };
+  fetchAdminCredentials(
+    ['10.77.0.11', '10.77.0.12'].map((address) => ({ folder: folder(), address })),
+    terminal,
+  );
+  expect(terminal.write.mock.calls).toEqual([['Cannot use 10.77.0.11. Trying the next master.\n']]);
+});
 
 it('takes the credentials from a reachable master, and uses the virtual IP', async () => {
   master('10.77.0.12');

@@ -4,6 +4,7 @@ import { toPrintable } from '../../core/errors/printable';
 import { CommandError } from '../system/errors';
 import type { SshTarget } from '../system/ssh';
 import { sshCommand, sshReason } from '../system/ssh';
+import type { TextSink } from '../system/text-sink';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
 export interface AdminCredentials {
@@ -23,12 +24,14 @@ const TIMEOUT_MS = 300_000;
  *
  * @throws CommandError with each host's reason if none has the credentials.
  */
-export function fetchAdminCredentials(hosts: readonly SshTarget[]): AdminCredentials {
+export function fetchAdminCredentials(hosts: readonly SshTarget[], err: TextSink): AdminCredentials {
   const reasons: string[] = [];
   for (const host of hosts) {
     const result = fetchFrom(host);
     if (typeof result !== 'string') return result;
     reasons.push(`  ${host.address}: ${toPrintable(result)}`);
+    // Each dead master takes an SSH timeout. A progress line would run into the prompts of ssh.
+    if (err.isTTY === true && host !== hosts.at(-1)) err.write(`Cannot use ${host.address}. Trying the next master.\n`);
   }
   const fix = 'Set another user or a jump host with `login` in the program, or another master with --host.';
   throw new CommandError([`cannot read ${ADMIN_CONFIG} from a master`, ...reasons, fix].join('\n'));

@@ -65,6 +65,7 @@ export function fetchKubeconfig(
   }
   const credentials = fetchAdminCredentials(
     (host === undefined ? masters : [host]).map((address) => sshTarget(cluster, address)),
+    err,
   );
   const expiry = validateCredentials(cluster, credentials);
   const direct = masters.length === 0 ? [host!.replace(/^.*@/, '')] : masters;
