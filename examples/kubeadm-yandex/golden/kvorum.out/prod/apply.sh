@@ -181,7 +181,8 @@ fi
 # read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
   if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
-  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # A program without `login` may write its own file with that name.
+  if [[ -f $1/login.txt && $(< "$1/login.txt") = '#HOST ADDRESS '* ]]; then logins=$(< "$1/login.txt"); fi
   # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
   if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }

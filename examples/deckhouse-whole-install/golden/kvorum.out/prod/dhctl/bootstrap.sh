@@ -86,7 +86,8 @@ fi
 # read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
   if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
-  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # A program without `login` may write its own file with that name.
+  if [[ -f $1/login.txt && $(< "$1/login.txt") = '#HOST ADDRESS '* ]]; then logins=$(< "$1/login.txt"); fi
   # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
   if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }
@@ -517,7 +518,7 @@ probe_host() (
   probe "$1" deckhouse
 )
 
-probe_hosts() {
+run_host_checks() {
   local i
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
@@ -1007,7 +1008,7 @@ if grep -qs '<[s]ecret:' "$here"/{config,connection}.yml; then problems+=('this 
 find_docker
 # dhctl empties its temporary directory when it gets a signal, so the state has a mount of its own.
 mount "$state/cache" /state
-with_progress 'the host checks' probe_hosts
+with_progress 'the host checks' run_host_checks
 choose_login
 if [ -n "$asks_password" ]; then
   if [ ! -t 0 ]; then problems+=('dhctl before 1.76 asks for the sudo password. Run this on a terminal'); fi

@@ -300,7 +300,8 @@ fi
 # read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
   if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
-  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # A program without `login` may write its own file with that name.
+  if [[ -f $1/login.txt && $(< "$1/login.txt") = '#HOST ADDRESS '* ]]; then logins=$(< "$1/login.txt"); fi
   # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
   if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }
@@ -601,7 +602,7 @@ in_russian() {
     'the node is registered again when its host rejoins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without this machine, but has fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Boot a machine with the Ignition config of this host. It joins automatically. Confirm its new SSH host key when the script asks.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Подтвердите новый SSH-ключ хоста, когда скрипт попросит.' ;;
+    'Boot a machine with the Ignition config of this host. It joins automatically. Then confirm its new SSH host key: the script asks in a terminal, and otherwise prints the command.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Затем подтвердите новый SSH-ключ хоста: в терминале скрипт спросит об этом, а без терминала выведет команду.' ;;
     'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'the old data is in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
@@ -635,8 +636,10 @@ in_russian() {
     'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     'To try again, run: %s') printf '%s\n' 'Чтобы повторить попытку, выполните: %s' ;;
+    'waiting for the lock on %s') printf '%s\n' 'ждём блокировку на %s' ;;
     'Resuming the run that began at %s. To repeat its work, add: --since now') printf '%s\n' 'Продолжается запуск, начатый в %s. Чтобы повторить его работу, добавьте: --since now' ;;
     '      This cannot be undone. Type %s to continue:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
+    '      it failed: %s') printf '%s\n' '      не удалось: %s' ;;
     '      it failed, retrying: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:') printf '%s\n' '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:' ;;
     'skip  %s: %s is skipped: %s') printf '%s\n' 'skip  %s: %s пропущен: %s' ;;
@@ -649,7 +652,6 @@ in_russian() {
     '      waiting: %s') printf '%s\n' '      ждём: %s' ;;
     'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
     'reading the state of the cluster') printf '%s\n' 'читаем состояние кластера' ;;
-    'waiting for the lock on %s') printf '%s\n' 'ждём блокировку на %s' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
@@ -716,6 +718,7 @@ with_progress() {
 }
 # runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
 runbook_command() {
+  if [[ $1 = status && ${KVORUM_RUN-} = *' run' ]]; then echo "${KVORUM_RUN% run} status" && return; fi
   if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
 }
 lock_command="$(declare -f take_lock)
@@ -808,6 +811,7 @@ lock_host() {
       refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
     if [ $((SECONDS - begin)) -gt "$(at_least 600)" ]; then refuse "a command from a killed run is still running on $1"; fi
+    set_progress "$(tell 'waiting for the lock on %s' "$1")"
     sleep 0.5
   done
 }
@@ -919,6 +923,8 @@ confirm() {
 }
 # show_failure OUTPUT SECONDS_LEFT: reports a failed attempt. A failure that repeats is shown with its output, twice a minute.
 show_failure() {
+  # Only a step's fallback, which follows its second failure, knows whether it goes on. After a rollback, it does not.
+  if [ "$failures" = 1 ] && declare -F "fallback_$kind" > /dev/null; then tell '      it failed: %s' "$reason" && return; fi
   # Times and process IDs do not make it another failure.
   if [ "${reason//[0-9]/}" != "${shown//[0-9]/}" ]; then
     tell '      it failed, retrying: %s' "$reason"
@@ -1634,10 +1640,7 @@ if [ "$mode" = run ]; then
   if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
-  for host in $masters; do
-    set_progress "$(tell 'waiting for the lock on %s' "$host")"
-    lock_host "$host"
-  done
+  for host in $masters; do lock_host "$host"; done
 fi
 
 # --- the plan
@@ -1650,7 +1653,7 @@ step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'swit
 step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'not needed: the other members keep working, and a new machine replaces the lost one' "$dead"
 step node forget_node 60 "$dead" 'The Node object is deleted' 'the node is registered again when its host rejoins'
-step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. Confirm its new SSH host key when the script asks.'
+step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without this machine, but has fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. Then confirm its new SSH host key: the script asks in a terminal, and otherwise prints the command.'
 step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'the old data is in /var/lib/etcd-old'
 step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
 step join start_join 900 "$dead" 'The host is a master' 'rerun the script to continue the failed attempt. To abandon it, remove the etcd member and reset the host'

@@ -94,6 +94,7 @@ take_lock() {
 }
 # runbook_command NAME [FOLDER]: the command that starts a runbook. `kvorum` sets KVORUM_RUN.
 runbook_command() {
+  if [[ $1 = status && ${KVORUM_RUN-} = *' run' ]]; then echo "${KVORUM_RUN% run} status" && return; fi
   if [ -n "${KVORUM_RUN-}" ]; then echo "$KVORUM_RUN $1"; else echo "${2:-.}/$1.sh"; fi
 }
 fail() {
@@ -204,7 +205,8 @@ fi
 # read_logins FOLDER [CLUSTER_FOLDER]: loads the program's `login` and the routes into a cloud, unless KVORUM_SSH replaces them.
 read_logins() {
   if [[ ${KVORUM_SSH-} = *[![:space:]]* ]]; then return; fi
-  if [ -e "$1/login.txt" ]; then logins=$(< "$1/login.txt"); fi
+  # A program without `login` may write its own file with that name.
+  if [[ -f $1/login.txt && $(< "$1/login.txt") = '#HOST ADDRESS '* ]]; then logins=$(< "$1/login.txt"); fi
   # shellcheck source=/dev/null # lib/terraform/scripts/routes.sh
   if [ -e "${2:-$1}/routes.sh" ]; then source "${2:-$1}/routes.sh" && has_routes=yes; fi
 }
@@ -447,15 +449,20 @@ last_line() { ssh_reason "$(< "$work/$2.$1.code")" "$(< "$work/$2.$1")" "${addre
 
 # run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one. The exit code 124 is a timeout.
 run_step() {
-  local host failed=() late=() stops_at_failure=true
+  local host failed=() late=() causes='' stops_at_failure=true
   in_parallel "$1" "${@:3}"
   for host in "${@:3}"; do
     [ -e "$work/$host.$1.code" ] || continue
     if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
     sed "s/^/$host: /" "$work/$host.$1" >&2
-    if [ "$(< "$work/$host.$1.code")" = 124 ]; then late+=("$host"); else failed+=("$host"); fi
+    case $(< "$work/$host.$1.code") in
+      124) late+=("$host") ;;
+      # The output ends with whatever the step was doing, and ssh may add nothing to it.
+      255) failed+=("$host") causes+=" The SSH connection to $host has failed: check that the host is running and reachable." ;;
+      *) failed+=("$host") ;;
+    esac
   done
-  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}. Fix the cause, and run the same command again."
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}${late:+, and timed out on ${late[*]}}.$causes Fix the cause, and run the same command again."
   [ ${#late[@]} = 0 ] || time_out "The step \"$1\" timed out on ${late[*]}."
 }
 
@@ -2584,7 +2591,7 @@ show_updates() {
 }
 
 apply() {
-  local host used=() members=() new=() changed=()
+  local host used=() members=() new=() changed=() verdict='Checks passed. '
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
@@ -2608,7 +2615,9 @@ apply() {
   fi
   stop_on_problems
 
-  [ ${#new[@]} = 0 ] || echo "Checks passed. To install and join: ${new[*]}"
+  # `kvorum apply` has already shown the result of --check.
+  if [ -n "${KVORUM_RUN_FOLDER-}" ] && ! $only_check; then verdict=''; fi
+  [ ${#new[@]} = 0 ] || echo "${verdict}To install and join: ${new[*]}"
   show_updates "${changed[@]}"
   [ "${#new[@]}${#changed[@]}" != 00 ] || echo "All ${skipped:+other }hosts are up to date."
   $only_check || change_hosts
