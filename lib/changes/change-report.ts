@@ -118,7 +118,7 @@ export function isForPerson({ delivery, madeBy }: Change): boolean {
 }
 
 /** The summary line, with the number of changes of each kind. */
-export function summaryOf(clusters: readonly ChangedCluster[]): string {
+export function summaryOf(clusters: readonly ChangedCluster[], ifNone = 'The clusters match the program.'): string {
   const changes = clusters.flatMap((cluster) => cluster.changes);
   const count = (effect: ChangeEffect): number => changes.filter((change) => change.effect === effect).length;
   const runbooks = clusters.flatMap((cluster) => runbooksIn(cluster.changes)).length;
@@ -136,7 +136,7 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
     ...(ordinary === 0 ? [] : [`${ordinary} ordinary ${ordinary === 1 ? 'change' : 'changes'}`]),
     ...(notCompared === 0 ? [] : [`${notCompared} not compared`]),
   ];
-  return parts.length === 0 ? 'The clusters match the program.' : `${parts.join(', ')}.`;
+  return parts.length === 0 ? ifNone : `${parts.join(', ')}.`;
 }
 
 /** A change in one line: `masters 3 -> 1`. */
@@ -147,6 +147,25 @@ export function describeChange(change: Change): string {
 /** The runbooks that changes need. */
 export function runbooksIn(changes: readonly Change[]): readonly string[] {
   return [...new Set(changes.flatMap(({ effect, runbook }) => (effect === 'needs a runbook' ? (runbook ?? []) : [])))];
+}
+
+/** These runbooks remove hosts that may be down, and other runbooks need every host. */
+const FIRST_RUNBOOKS = ['replace-master', 'remove-nodes'];
+
+/** Tells which edit to apply first. Undefined unless the changes need several runbooks. */
+export function describeRunbookConflict(name: string, changes: readonly Change[]): string | undefined {
+  const runbooks = runbooksIn(changes);
+  if (runbooks.length < 2) return undefined;
+  const first = FIRST_RUNBOOKS.find((runbook) => runbooks.includes(runbook)) ?? runbooks[0];
+  const list = (isFirst: boolean): string =>
+    changes
+      .filter(({ effect, runbook }) => effect === 'needs a runbook' && (runbook === first) === isFirst)
+      .map(describeChange)
+      .join('; ');
+  return (
+    `${name} needs ${runbooks.join(' and ')}: make these changes one at a time. ` +
+    `Apply this first: ${list(true)}. Until that is recorded, revert this in the program: ${list(false)}`
+  );
 }
 
 /** A cluster in a few words: `kubeadm 1.34.3, 3 masters`. */

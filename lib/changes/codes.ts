@@ -72,7 +72,7 @@ export const CHANGES = {
     title: 'a cluster without a lock has fewer masters than at the last synth',
     explanation:
       'Applying the output may remove the masters immediately, without checking that the others are healthy. With a lock, they stay until a runbook has removed them one at a time.',
-    fix: 'revert the change, run `kvorum accept --adopt`, and make the change again',
+    fix: 'if the cluster is running, revert the change, run `kvorum accept --adopt`, and make the change again; if it was destroyed or never created, ignore this warning',
     source: 'kvorum',
   }),
   otherKey: defineFinding('operations', {
@@ -90,7 +90,7 @@ export const CHANGES = {
     title: "a CA's certificate differs from the running cluster's",
     explanation:
       'A CA that is renewed with the same key and subject stays the same CA. But all nodes and kubeconfigs need its new certificate before the old one expires.',
-    fix: 'run `kvorum apply`, which delivers it and restarts the control planes one at a time; if you have not renewed the CA, get the current secrets',
+    fix: 'run `kvorum apply`, which delivers it and restarts the control planes one at a time, or all at once if the old one has expired; if you have not renewed the CA, get the current secrets',
     source: 'kvorum',
   }),
 } as const;

@@ -34,6 +34,11 @@ describe('kvorum plan', () => {
     expect([code, err]).toEqual([1, expect.stringMatching(/run `npx kvorum accept --adopt .*` to create it/)]);
   });
 
+  it('advises a synth first if there is no output to adopt', () => {
+    const { err } = kvorum('plan', '--lock', lockOf(), '--output', join(folder(), 'nothing'));
+    expect(err).toContain('run the program, and then `npx kvorum accept --adopt');
+  });
+
   it('reports that nothing was synthesized', () => {
     const lock = adopted(onHosts(), folder());
     const { code, err } = kvorum('plan', '--lock', lock, '--output', join(folder(), 'nothing'));
@@ -95,6 +100,7 @@ describe('kvorum plan', () => {
     expect(result.text).toMatch(/Some changes may come from the update kvorum 0\.0\.1 -> \d/);
     const since = (program: Program): string => plan(lock, result, '--since', written(program).app.kvorumOutdir).out;
     expect(since(onHosts())).toMatch(/^This change:\n\n.*\n +~ NodeGroup database/);
+    expect(since(labelled)).not.toContain('The clusters match the program');
     expect(since(labelled)).toMatch(
       /^This change:\n\n.*: nothing changes\n[^]*Merged before, or made by the update kvorum 0\.0\.1 -> /,
     );

@@ -250,8 +250,10 @@ describe('a new image', () => {
       fi
       exec known-ssh "$@"`,
     );
+    env.KVORUM_RUN_FOLDER = world.path('tmp');
     const screen = await operate(rebuild());
     expectDone(screen);
+    expect(screen.shown).not.toContain('run kvorum kubeconfig');
     expect(screen.shown.match(/Logging in to \S+|this run uses \S+/g)).toEqual([
       'Logging in to master-3',
       'Logging in to master-2',
@@ -263,7 +265,9 @@ describe('a new image', () => {
   test('with a --since before the old machines, the last step does not replace them all at once', async () => {
     start(3);
     for (const { address } of hosts(3)) world.write(address, 'installed', '5000');
-    expectEnd(await operate(rebuild()), 20, 'Pass a later --since');
+    const screen = await operate(rebuild());
+    expectEnd(screen, 20, 'pass a later --since');
+    expect(screen.shown).toMatch(/Otherwise revert what has changed them:\s+\S*master-\d/);
     expect(cloud.changes).toEqual([]);
   });
 

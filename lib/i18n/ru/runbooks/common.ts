@@ -27,6 +27,7 @@ export const COMMON: RunbookCatalogue = {
   'Rollback: %s': 'Откат: %s',
   '      This cannot be undone. Type %s to continue:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
+  '      it failed: %s': '      не удалось: %s',
   '      it failed, retrying: %s': '      не удалось, пробуем ещё раз: %s',
   '      it has failed %s times in the same way, retrying for %s more seconds. The output ends with:':
     '      ошибка повторяется (попыток: %s), пробуем ещё %s с. Конец вывода:',
@@ -98,8 +99,7 @@ export const COMMON: RunbookCatalogue = {
   'the name of one object (default: all objects of the kind)': 'имя одного объекта (пусто — все объекты этого вида)',
   'to restore the same snapshot again, pass a new number each time (default: 1)':
     'чтобы восстановить тот же снимок ещё раз, каждый раз указывайте новое число (по умолчанию 1)',
-  'yes if the snapshot comes from a cluster on other machines (default: no)':
-    'yes, если снимок сделан в кластере на других машинах (по умолчанию no)',
+  'accept a snapshot of a cluster on other machines': 'принять снимок кластера на других машинах',
   'the release date of the new image, such as 2026-03-01; masters installed after it are skipped':
     'дата выхода нового образа, например 2026-03-01; master-узлы, установленные позже, пропускаются',
   'the master whose data is kept (default: the one with the newest data)':
@@ -344,8 +344,8 @@ export const COMMON: RunbookCatalogue = {
     '      Узлу %s нужна новая машина. Старая будет удалена вместе с загрузочным диском.',
   '      The machine stays. Waiting until it is repaired, or until you run: %s':
     '      Машина остаётся. Ожидание, пока вы её не почините или не выполните: %s',
-  '{task} Confirm its new SSH host key when the script asks.':
-    '{task} Подтвердите новый SSH-ключ хоста, когда скрипт попросит.',
+  '{task} Then confirm its new SSH host key: the script asks in a terminal, and otherwise prints the command.':
+    '{task} Затем подтвердите новый SSH-ключ хоста: в терминале скрипт спросит об этом, а без терминала выведет команду.',
   'Install {names} {version} from packages or by your usual method. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
   'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':

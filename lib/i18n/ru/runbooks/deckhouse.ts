@@ -45,8 +45,8 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Пока хотя бы один master-узел ещё можно включить: кластер восстановится сам. Пока etcd принимает записи: `back-up`.',
   'Private storage for a snapshot that contains every Secret. Make sure that nobody else can read it.':
     'Место для снимка, недоступное другим: в снимке все секреты.',
-  'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign yes`.':
-    'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign yes`.',
+  'Make a new cluster, and restore the snapshot there by running `restore-cluster` with `--foreign`.':
+    'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign`.',
   'The static node group {group} must exist. Pause any GitOps controller that applies the manifests: it would revert these steps.':
     'Группа {group} для статических узлов. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
   'Done. Resume the GitOps controller once the new lock is committed.':
@@ -126,10 +126,11 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The settings were edited, but dhctl would not change %s.': 'Настройки изменены, но dhctl не собирается менять %s.',
   'dhctl is comparing the cloud with its settings': 'dhctl сравнивает облако со своими настройками',
   'dhctl is saving the new settings': 'dhctl сохраняет новые настройки',
-  '      The API no longer answers at the address in the kubeconfig, so this run uses %s. Afterwards, run kvorum kubeconfig.':
-    '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s. Затем выполните kvorum kubeconfig.',
-  'dhctl would replace several masters at once, without the checks of this runbook. Pass a later --since.':
-    'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Укажите более позднее --since.',
+  '      The API no longer answers at the address in the kubeconfig, so this run uses %s.':
+    '      API больше не отвечает по адресу из kubeconfig, поэтому этот запуск использует %s.',
+  '      Afterwards, run kvorum kubeconfig.': '      Затем выполните kvorum kubeconfig.',
+  'dhctl would replace several masters at once, without the checks of this runbook. If old machines were counted as new, pass a later --since. Otherwise revert what has changed them:':
+    'dhctl заменил бы сразу несколько master-узлов, без проверок этого ранбука. Если старые машины были приняты за новые, укажите более позднее --since. Иначе отмените то, что их изменило:',
   '      Starting dhctl converge:': '      Запускается dhctl converge:',
   '      dhctl has nothing to do for %s. If the wait below does not end, stop this script, and check the settings of dhctl.':
     '      dhctl не видит изменений для %s. Если ожидание ниже не закончится, остановите скрипт и проверьте настройки dhctl.',
