@@ -14,7 +14,7 @@ import {
 import type { ClusterPlan } from '../props/cluster-plan';
 import { apiUrl } from '../props/cluster-plan';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from '../runbooks/steps/etcd-guard';
-import { fileCheck, retryPreflightChecks } from '../runbooks/steps/start-join';
+import { fileCheck, retryPreflightChecks } from '../runbooks/join/start-join';
 import source from './join.sh';
 
 /** The scripts' input. Every string except the cluster name is a name, address or path without special characters. */

@@ -19,7 +19,7 @@ import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { workersOf } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import { FORGET_POD_SUBNET } from '../runbooks/steps/pod-subnet';
-import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN, STOP_JOINING } from '../runbooks/steps/start-join';
+import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN, STOP_JOINING } from '../runbooks/join/start-join';
 import source from './apply.sh';
 import batches from './batches.sh';
 import checks from './checks.sh';

@@ -7,7 +7,7 @@ import { checkKubectlTarget } from '../../runbooks/steps/nodes';
 import { joinNames, text } from '../../runbooks/text';
 import source from './add-nodes.sh';
 import type { KubeadmRunbookCluster } from './cluster';
-import { joinWorker } from './steps/join';
+import { joinWorker } from './join/join';
 
 const BASH = new BashFile(source);
 const VALUES = { unless_node: BASH.lines('unless_node') };

@@ -52,7 +52,7 @@ import { renewKubelets } from './steps/renew-kubelets';
 import { resetPodSubnets, verifyRestoredData } from './steps/restored-data';
 import { updateHosts } from './updates/update-hosts';
 import { updateMasters } from './updates/update-masters';
-import { upgradeKubernetes } from './upgrade-kubernetes';
+import { upgradeKubernetes } from './upgrade/upgrade-kubernetes';
 
 /** Props of `KubeadmRunbooks.scaleMasters`. */
 export interface KubeadmScaleMastersProps {

@@ -22,8 +22,8 @@ import { markNewNode } from './host-state/node';
 import source from './move-hosts.sh';
 import { takeOutNode } from './remove-nodes';
 import { updateBalancers } from './steps/installer-steps';
-import { startWorker } from './steps/join';
-import { newMaster } from './steps/new-master';
+import { startWorker } from './join/join';
+import { newMaster } from './join/new-master';
 
 const BASH = new BashFile(source);
 

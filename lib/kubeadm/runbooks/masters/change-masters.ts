@@ -17,8 +17,8 @@ import { nameUniqueFiles } from '../extra-files/copy';
 import { stopExtraPods, unlessExtraPodsRun } from '../extra-files/keep';
 import { resetWorker } from '../remove-nodes';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
-import { joinWorker, startWorker } from '../steps/join';
-import { cleanFormerMaster, clearHost, newMachine, newMaster } from '../steps/new-master';
+import { joinWorker, startWorker } from '../join/join';
+import { cleanFormerMaster, clearHost, newMachine, newMaster } from '../join/new-master';
 import source from './change-masters.sh';
 import { waitForDns } from './dns-pods';
 

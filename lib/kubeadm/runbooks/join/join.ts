@@ -7,7 +7,7 @@ import { text } from '../../../runbooks/text';
 import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { renderRegistration } from '../node-registration';
-import { INSTALL_AND_JOIN } from './installer-steps';
+import { INSTALL_AND_JOIN } from '../steps/installer-steps';
 import source from './join.sh';
 import { fileCheck, PRINT_JOIN_FAILURE, printDiscovery, retryPreflightChecks, START_JOIN } from './start-join';
 

@@ -1,16 +1,16 @@
 import { dirname } from 'node:path/posix';
 
-import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
-import { BashFile } from '../../runbooks/bash-file';
-import { newerReleaseNotice } from '../../runbooks/cluster';
-import type { RunbookHost } from '../../runbooks/host';
-import type { Procedure } from '../../runbooks/procedure';
-import { requireNoAlerts } from '../../runbooks/procedure';
-import type { Refusal } from '../../runbooks/refusal';
-import type { Step } from '../../runbooks/step';
-import { backUpResult } from '../../runbooks/steps/backup';
-import { handOverTo } from '../../runbooks/steps/leader';
-import { checkKubectlTarget, drainForRestart, uncordon } from '../../runbooks/steps/nodes';
+import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../../etcd/of-kubernetes';
+import { BashFile } from '../../../runbooks/bash-file';
+import { newerReleaseNotice } from '../../../runbooks/cluster';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import { requireNoAlerts } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import type { Step } from '../../../runbooks/step';
+import { backUpResult } from '../../../runbooks/steps/backup';
+import { handOverTo } from '../../../runbooks/steps/leader';
+import { checkKubectlTarget, drainForRestart, uncordon } from '../../../runbooks/steps/nodes';
 import {
   beforeUpgrade,
   checkEtcdUpgradable,
@@ -18,21 +18,21 @@ import {
   EITHER_VERSION,
   installNewBinaries,
   programsOption,
-} from '../../runbooks/steps/upgrade';
-import { checkMasterHealth } from '../../runbooks/steps/works';
-import { text } from '../../runbooks/text';
-import type { KubeadmRunbookCluster } from './cluster';
-import { saveSettingsSteps } from './save-settings';
-import type { InstalledControlPlane } from './settings/accepted';
-import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from './steps/accepted-settings';
-import { inBatches } from './steps/batches';
-import { ETCD_PATCH, WRITE_ETCD_PATCH } from './steps/etcd-guard';
-import { raiseEtcdPatch } from './steps/etcd-patch-release';
-import { checkHosts, downloadCommands, loadImageArchives } from './steps/installer-steps';
-import { addLaterFiles } from './steps/later-files';
-import { confirmEditsBeforeUpgrade } from './steps/manual-edits';
-import { ensureRaftSnapshot } from './steps/raft-snapshot';
-import { nameUnlistedNodes } from './steps/unlisted-nodes';
+} from '../../../runbooks/steps/upgrade';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import { saveSettingsSteps } from '../save-settings';
+import type { InstalledControlPlane } from '../settings/accepted';
+import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from '../steps/accepted-settings';
+import { inBatches } from '../steps/batches';
+import { ETCD_PATCH, WRITE_ETCD_PATCH } from '../steps/etcd-guard';
+import { raiseEtcdPatch } from './etcd-patch-release';
+import { checkHosts, downloadCommands, loadImageArchives } from '../steps/installer-steps';
+import { addLaterFiles } from './later-files';
+import { confirmEditsBeforeUpgrade } from '../steps/manual-edits';
+import { ensureRaftSnapshot } from './raft-snapshot';
+import { nameUnlistedNodes } from './unlisted-nodes';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);

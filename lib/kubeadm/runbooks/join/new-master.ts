@@ -11,10 +11,10 @@ import { certificatesFlag } from '../cluster';
 import { copyExtraFiles } from '../extra-files/copy';
 import { KEPT_FILES, RESTORE_EXTRA_FILES, saveExtraFiles, startExtraPods } from '../extra-files/keep';
 import { markNewNode } from '../host-state/node';
-import { CLEAN_HOST, LAST_CLEANED } from './installer-steps';
+import { CLEAN_HOST, LAST_CLEANED } from '../steps/installer-steps';
 import { joinMaster } from './join';
 import source from './new-master.sh';
-import { FORGET_POD_SUBNET } from './pod-subnet';
+import { FORGET_POD_SUBNET } from '../steps/pod-subnet';
 import { STOP_JOINING } from './start-join';
 
 const BASH = new BashFile(source);
