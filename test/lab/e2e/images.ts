@@ -18,13 +18,9 @@ const ACCOUNTS = {
 };
 
 export async function listTestImages(): Promise<readonly Image[]> {
-  // The shell of Debian's BusyBox drops variables with unusual names, and prefers its own nc to that in the PATH.
-  const shell = await buildLayer({
-    binaries: { 'bin/bash': '/bin/bash' },
-    links: { 'bin/sh': 'bash' },
-    texts: ACCOUNTS,
-  });
-  const base = [await busybox(), shell];
+  // Unlike upstream's, Debian's BusyBox shell drops variables with unusual names. So `sh` is bash, and only /bin/sh is BusyBox.
+  const shell = await buildLayer({ binaries: { 'bin/bash': '/bin/bash' }, links: { 'usr/local/bin/sh': '/bin/bash' } });
+  const base = [await busybox(), shell, await buildLayer({ texts: ACCOUNTS })];
   const networkTools = await buildLayer({
     binaries: {
       'usr/local/bin/curl': judge('curl'),
@@ -32,6 +28,8 @@ export async function listTestImages(): Promise<readonly Image[]> {
       'usr/local/bin/getent': '/usr/bin/getent',
       'usr/local/bin/nc': judge('nc.openbsd'),
     },
+    // BusyBox's shell would prefer its own nc, which lacks flags that the tests use.
+    links: { 'bin/sh': 'bash' },
   });
   const program = await buildLayer({
     binaries: { agnhost: judge('agnhost-1.36') },
