@@ -160,6 +160,7 @@ on_request=(
   "kube-controller-manager-1.36 kubernetes_command v1.36.3 kube-controller-manager"
   "e2e-1.36        kubernetes_tests   v1.36.3"
   "agnhost-1.36    kubernetes_package v1.36.3 k8s.io/kubernetes/test/images/agnhost"
+  "sample-apiserver-1.36 kubernetes_package v1.36.3 k8s.io/sample-apiserver"
   "ginkgo-1.36     kubernetes_package v1.36.3 github.com/onsi/ginkgo/v2/ginkgo"
   "nginx           debian_file        nginx 1.22 usr/sbin/nginx"
   "dig             path_or_debian     bind9-dnsutils"

@@ -70,7 +70,16 @@ const PARTS = listSuites({
 const ON_DEMAND = listSuites({
   'kubernetes-conformance': {
     tests: ['deep/on-demand/kubernetes-conformance'],
-    judges: [...INIT_KUBERNETES, 'e2e-1.36', 'agnhost-1.36', 'ginkgo-1.36', 'nginx', 'dig', 'nc.openbsd'],
+    judges: [
+      ...INIT_KUBERNETES,
+      'e2e-1.36',
+      'agnhost-1.36',
+      'sample-apiserver-1.36',
+      'ginkgo-1.36',
+      'nginx',
+      'dig',
+      'nc.openbsd',
+    ],
   },
   'kubernetes-versions': {
     tests: ['deep/on-demand/(kubernetes-(older|newer)|upgrade-kubernetes)'],

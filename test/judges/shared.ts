@@ -93,7 +93,7 @@ export type Judge =
   | 'ssh'
   | 'sshd'
   | 'tinyproxy'
-  | `${'e2e' | 'agnhost' | 'ginkgo'}-1.36`
+  | `${'e2e' | 'agnhost' | 'sample-apiserver' | 'ginkgo'}-1.36`
   | 'nginx'
   | 'dig'
   | 'nc.openbsd'

@@ -9,13 +9,20 @@ import { link } from '../files';
 import type { Journey } from '../journey';
 import { listTestImages } from './images';
 
-export const E2E_JUDGES: readonly Judge[] = ['e2e-1.36', 'agnhost-1.36', 'ginkgo-1.36', 'nginx', 'dig', 'nc.openbsd'];
+export const E2E_JUDGES: readonly Judge[] = [
+  'e2e-1.36',
+  'agnhost-1.36',
+  'sample-apiserver-1.36',
+  'ginkgo-1.36',
+  'nginx',
+  'dig',
+  'nc.openbsd',
+];
 
 /** Every conformance test runs, unless its name matches one of these patterns. */
 const LEFT_OUT = {
   'it is disruptive': /\[Disruptive\]/,
   'it changes the kernel': /Sysctls.*should support sysctls/,
-  'the lab cannot make the image sample-apiserver': /Aggregator Should be able to support/,
   'the lab cannot make the image nonewprivs': /should not allow privilege escalation when false/,
 };
 const MINUTES = 60;

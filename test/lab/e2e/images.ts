@@ -44,6 +44,7 @@ export async function listTestImages(): Promise<readonly Image[]> {
     binaries: { 'usr/local/bin/nginx': judge('nginx') },
     texts: { 'etc/nginx/nginx.conf': NGINX_CONFIG, 'var/lib/nginx/.keep': '' },
   });
+  const apiServer = await buildLayer({ binaries: { 'sample-apiserver': judge('sample-apiserver-1.36') } });
   const images: readonly Image[] = [
     { name: 'agnhost', tag: '2.63.0', ...agnhost },
     // The tests of rolling updates need a second tag.
@@ -53,6 +54,7 @@ export async function listTestImages(): Promise<readonly Image[]> {
     { name: 'busybox', tag: '1.37.0-1', layers: base, command: ['sh'] },
     { name: 'glibc-dns-testing', tag: '2.0.0', layers: [...base, networkTools] },
     { name: 'nginx', tag: '1.15-4', layers: [...base, nginx], command: ['nginx'] },
+    { name: 'sample-apiserver', tag: '1.29.2', layers: [apiServer], entrypoint: ['/sample-apiserver'] },
   ];
   return images.map((image) => ({ ...image, name: `e2e-test-images/${image.name}` }));
 }
