@@ -1,5 +1,5 @@
 // Compares an upgrade by `kvorum apply` with a plain script that follows kubeadm's guide: npm run bench:upgrade.
-// Both start from the same disks in the lab. It needs root, and about 40 minutes.
+// Both start from the same disks in the lab. It needs root, and about 35 minutes.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -35,7 +35,7 @@ async function measure(name: string, command: string): Promise<number> {
 
 /** The seconds of the runbook's steps, from its journal. Those of all hosts are added up. */
 function readStepTimes(): Readonly<Record<string, number>> {
-  const journal = readFileSync(join(journey.reader.project, RUNBOOKS, 'upgrade-kubernetes.journal'), 'utf8');
+  const journal = readFileSync(join(journey.reader.project, RUNBOOKS, 'upgrade-kubernetes.journal.accepted'), 'utf8');
   const begins = new Map<string, number>();
   const times: Record<string, number> = {};
   for (const [, time = '', event, id = ''] of journal.matchAll(/^(\S+) (begins|done) (\S+)$/gm)) {
