@@ -9,7 +9,7 @@ import { OLD_RELEASE } from '../../test/lab/releases';
 import { SavedDisks } from '../../test/lab/saved-disks';
 import { deployShop } from '../../test/lab/shop';
 
-const RELEASES = [OLD_RELEASE, CI_RELEASE];
+const RELEASES = [OLD_RELEASE, CI_RELEASE] as const;
 const ETCD_PATCH_RELEASE = '3.5.30-0';
 
 const journey = new Journey('bench');
@@ -28,7 +28,8 @@ async function measure(name: string, command: string): Promise<number> {
     seconds = (performance.now() - begin) / 1000;
   }, VIRTUAL_IP);
   const versions = await journey.ofNodes('status.nodeInfo.kubeletVersion');
-  if (versions.some((version) => version !== `v${CI_RELEASE}`)) throw new Error(`${name} has left ${versions}`);
+  const old = versions.find((version) => version !== `v${CI_RELEASE}`);
+  if (old !== undefined) throw new Error(`${name} has left a node at ${old}`);
   console.log(`${name}: ${seconds.toFixed(0)} s; ${failed} of ${sent} requests to the API failed`);
   return seconds;
 }

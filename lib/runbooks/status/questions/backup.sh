@@ -59,11 +59,11 @@ schedule() {
 
 scheduled_backups() {
   # Times are in UTC and have one format, so they compare as strings.
+  # shellcheck disable=SC2016 # Go templates have variables of their own
   list_backup_problems() {
     local template cron_jobs namespace name label since succeeded is_suspended deadline zone schedule restored
     template='{{range .items}}{{.metadata.namespace}} {{.metadata.name}} {{with .metadata.labels}}{{or (index . "app.kubernetes.io/name") "-"}}{{else}}-{{end}}'
     # Runs count from the last edit, because the schedule may have been another one before.
-    # shellcheck disable=SC2016 # Go templates have variables of their own
     template+=' {{$edited := .metadata.creationTimestamp}}{{range .metadata.managedFields}}{{if and (not .subresource) (gt (or .time "") $edited)}}{{$edited = .time}}{{end}}{{end}}'
     template+='{{$edited}} {{or .status.lastSuccessfulTime "0"}} {{.spec.suspend}} {{or .spec.jobTemplate.spec.activeDeadlineSeconds 3600}}'
     template+=' {{or .spec.timeZone "UTC"}} {{.spec.schedule}}{{"\n"}}{{end}}'
