@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   existsSync,
@@ -17,6 +17,7 @@ import { ClusterApp, FileContent, SecretValue } from 'kvorum';
 import { HostNetwork, MachineConfig, MachineOs, RemoteContent, TimeSync } from 'kvorum/machine';
 import type { IMachine, MachineConfigProps } from 'kvorum/machine';
 
+import { addDownloads } from '../../lib/machine/downloads/downloads';
 import { requestDownloads, requestProxy } from '../../lib/machine/installer/requests';
 import { skipWithout } from '../judges/shared';
 import { freshFolder, modeOf } from '../support/folders';
@@ -42,7 +43,7 @@ function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigP
 function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, options = '') {
   const script = render(bind)[0]!
     .text.replace(
-      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
+      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS|LISTS|RECORDS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
       `${folder()}/`,
     )
     .replace(/ root root(?=\s)/g, ` ${owner.user} ${owner.group}`)
@@ -53,7 +54,9 @@ function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, o
       echo "\${https_proxy:-direct} \${*: -1}" >> ${at('requests')}
       local file=${at('www')}/\${*: -1}; file=\${file/https:\\/\\/example.org\\//}
       if [ "\${*: -3:1}" = --output ]; then cp "$file" "\${*: -2:1}"; else cat "$file"; fi
-    }`;
+    }
+    sync() { :; }
+    export -f curl sync`;
   return spawnSync('bash', ['-s'], {
     input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nread_origins\nput_files\nretire_old_files\n[ $mode = diff ] || record_installed_files`,
     encoding: 'utf8',
@@ -283,6 +286,45 @@ describe('a download', () => {
       stderr: expect.stringContaining(message),
     });
     expect([existsSync(at('binary')), existsSync(at('binary.kvorum-new'))]).toEqual([false, false]);
+  });
+});
+
+describe('an archive in a download list', () => {
+  const listing = (name: string) => (machine: IMachine) => {
+    const checksum = createHash('sha256')
+      .update(readFileSync(at('www/plugins.tgz')))
+      .digest('hex');
+    const url = 'https://example.org/plugins.tgz';
+    addDownloads(machine, 'runtime', [{ kind: 'archive', architecture: 'any', target: at(name), url, checksum }], []);
+  };
+  const differences = (name = 'bin') => putFiles('diff', listing(name), '--entries').stdout;
+
+  beforeEach(() => {
+    serve({ bridge: 'a program', portmap: 'another', 'empty.conf': '' });
+    const pack = 'chmod +x bridge portmap && tar -czf plugins.tgz bridge portmap empty.conf';
+    execFileSync('sh', ['-c', pack], { cwd: at('www') });
+    expect(putFiles('install', listing('bin'))).toMatchObject({ status: 0, stderr: '' });
+  });
+
+  it.each<readonly [string, () => void]>([
+    ['gone', () => rmSync(at('bin/bridge'))],
+    ['empty', () => writeFileSync(at('bin/bridge'), '')],
+  ])('differs when one of its programs is %s, and is downloaded again', (_, damage) => {
+    damage();
+    expect(differences()).toBe(`${at('bin/bridge')}\t${at('etc/kvorum/downloads/runtime.list')}\n`);
+    expect(putFiles('install', listing('bin'))).toMatchObject({ status: 0, stderr: '' });
+    expect([readFileSync(at('bin/bridge'), 'utf8'), differences()]).toEqual(['a program', '']);
+  });
+
+  it('does not differ when a Pod network has replaced one of its programs', () => {
+    writeFileSync(at('bin/portmap'), 'a newer one');
+    expect(differences()).toBe('');
+  });
+
+  it('does not differ after it has left the program', () => {
+    putFiles('install', listing('other'));
+    rmSync(at('bin'), { recursive: true });
+    expect(differences('other')).toBe('');
   });
 });
 

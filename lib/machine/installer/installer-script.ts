@@ -13,6 +13,7 @@ import formerUsers from './former-users.sh';
 import grants from './grants.sh';
 import images from './images.sh';
 import source from './install.sh';
+import listedDownloads from './listed-downloads.sh';
 import login from './login.sh';
 import originals from './originals.sh';
 import quadlets from './quadlets.sh';
@@ -43,6 +44,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
   const isSudoRule = ({ path }: { readonly path: string }): boolean => /^\/etc\/sudoers(?:\.d\/[^/]+)?$/.test(path);
   const unitNames = (enabled: boolean): readonly string[] =>
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
+  const hasDownloadLists = files.some(({ path }) => path === DOWNLOAD_SCRIPT);
   const lines = [
     ...(proxy === undefined ? [] : [renderProxy(proxy)]),
     `has_own_user_data=${hasOwnUserData}`,
@@ -60,6 +62,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
       ...files.filter(isSudoRule).map(renderFile),
       ...links.filter(isSudoRule).map(renderLink),
     ]),
+    ...(hasDownloadLists ? ['', listedDownloads] : []),
     renderFunction('put_files', [
       ...directories.map((directory) => renderDirectory(directory, privatePaths)),
       ...downloads.map(renderDownload),
@@ -67,10 +70,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
       ...links.filter((link) => !isSudoRule(link)).map(renderLink),
       'put_sudo_rules',
       ...units.flatMap((unit) => renderUnit(unit, privatePaths)),
-      // The download lists are files, so `diff` has already reported any change.
-      ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
-        ? [`[ "$mode" = diff ] || ! is_selected ${DOWNLOAD_SCRIPT} || bash ${DOWNLOAD_SCRIPT}`]
-        : []),
+      ...(hasDownloadLists ? [`put_listed_downloads ${DOWNLOAD_SCRIPT}`] : []),
     ]),
   ];
   // Use replacer functions, because `$&` in a file's contents would otherwise be expanded.

@@ -71,7 +71,8 @@ export function breakWorkloads(journey: Journey, step: Step): void {
       'net=$(sed -n "s/^FLANNEL_SUBNET=\\(.*\\)\\.1.24/\\1/p" /run/flannel/subnet.env); cd /var/lib/cni/networks/cbr0; for i in $(seq 2 254); do [ -e $net.$i ] || echo gone > $net.$i; done',
       /are reserved.*: (ssh .*)/,
     ],
-    ['a CNI plugin', 'rm /usr/lib/cni/host-local', /the program host-local is missing.*: (ssh .*)/],
+    ['a CNI plugin', 'rm /opt/cni/bin/host-local', /the program host-local is missing.*: (npx kvorum run .*)/],
+    ['runc', ': > /usr/local/bin/runc', /the program runc is missing.*: (npx kvorum run .*)/],
     [
       'forwarding',
       'iptables -I FORWARD -i cni0 -j DROP',
