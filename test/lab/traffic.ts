@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { until } from '../judges/run';
+import { tell } from '../support/stderr';
 import { write } from './files';
 import { BUSYBOX_IMAGE } from './images';
 import type { Lab } from './lab';
@@ -15,6 +16,9 @@ export interface Traffic {
 
 /** kubectl has no time limit of its own, and can hang while hosts boot. */
 const CHECK_SECONDS = 60;
+
+/** A wait that takes longer than this many ms prints what is missing: a run that passes in the end keeps no logs. */
+const REPORT_INTERVAL = 120_000;
 
 const labels = { app: 'echo' };
 
@@ -93,11 +97,19 @@ export async function checkTraffic(lab: Lab, kubeconfig: string, nodes: readonly
 /** Waits for a check in which every request succeeds: Pods, routes and Service rules follow a change with a delay. */
 export async function waitForTraffic(lab: Lab, kubeconfig: string, nodes: readonly string[]): Promise<void> {
   let problems: readonly string[] = [];
+  let reportedAt = Date.now();
   const works = async (): Promise<boolean> => {
     problems = await checkTraffic(lab, kubeconfig, nodes).then(
       ({ failed }) => failed,
       (error: Error) => [error.message],
     );
+    if (problems.length > 0 && Date.now() - reportedAt > REPORT_INTERVAL) {
+      const pods = await kubectl(lab, kubeconfig, 'get pods --all-namespaces --output wide', CHECK_SECONDS).catch(
+        String,
+      );
+      tell(['Still waiting for traffic:', ...problems, pods].join('\n'));
+      reportedAt = Date.now();
+    }
     // A check takes CPU time from the cluster.
     if (problems.length > 0) await pause(2000);
     return problems.length === 0;
