@@ -5,10 +5,8 @@ import { join } from 'node:path';
 import { must } from './run';
 import { judge } from './shared';
 
-/** A CA in a folder, and what it has signed. */
+/** A CA in a folder, and what it has signed. They last as long as kubeadm's, so status.sh has nothing to say about them. */
 export class TestCa {
-  /** How long new certificates last. A suite that needs a cluster without findings of status.sh raises it. */
-  public static days = 1;
   /** The CA's certificate. */
   public readonly certificate: string;
 
@@ -20,7 +18,7 @@ export class TestCa {
     mkdirSync(folder, { recursive: true });
     const [key, certificate] = [join(folder, 'ca.key'), join(folder, 'ca.crt')];
     await must(judge('openssl'), [
-      ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', `${TestCa.days}`],
+      ...['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', '3650'],
       ...['-subj', '/CN=test-ca', '-keyout', key, '-out', certificate],
     ]);
     return new TestCa(folder);
@@ -49,7 +47,7 @@ export class TestCa {
     ]);
     await must(judge('openssl'), [
       ...['x509', '-req', '-in', file('csr'), '-CA', this.certificate, '-CAkey', join(this.folder, 'ca.key')],
-      ...['-CAcreateserial', '-days', `${TestCa.days}`, '-extfile', extensions, '-out', file('crt')],
+      ...['-CAcreateserial', '-days', '365', '-extfile', extensions, '-out', file('crt')],
     ]);
     return { cert: file('crt'), key: file('key') };
   }

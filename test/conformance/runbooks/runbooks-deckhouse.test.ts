@@ -104,8 +104,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
   test('status.sh reports only what the test hosts lack, even if the addresses come from the API', async () => {
     const { hosts } = platform;
     const masters = HOSTS.slice(0, 3);
-    const lacking =
-      /a certificate expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked/;
+    const lacking = /the kubelet is not running|there is no backup|(DNS|Pod network) was not checked/;
     for (const machines of ['static', 'cloud'] as const) {
       const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters, machines });
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));

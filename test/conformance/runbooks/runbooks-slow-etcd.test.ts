@@ -4,9 +4,6 @@ import { etcdJudges } from '../../judges/etcd/etcd';
 import { EtcdHosts } from '../../judges/etcd/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 
-// The test's certificates are valid for one day.
-const EXPIRING = [/a certificate expires in 0 days/];
-
 describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   beforeAll(async () => {
@@ -18,7 +15,8 @@ describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => 
     const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());
     const expectFindings = async (...expected: readonly RegExp[]): Promise<void> => {
       const { stdout } = await hosts.operate(path);
-      expect(stdout.match(/^! .*/gm)).toEqual([...expected, ...EXPIRING].map((line) => expect.stringMatching(line)));
+      expect(stdout.match(/^etcd-\d +(leader|member) /gm)).toHaveLength(3);
+      expect(stdout.match(/^! .*/gm) ?? []).toEqual(expected.map((line) => expect.stringMatching(line)));
     };
     await hosts.delayAnswers('etcd-1', 300);
     await hosts.delayAnswers('etcd-3', 300);

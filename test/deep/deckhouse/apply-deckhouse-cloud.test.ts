@@ -42,7 +42,6 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
   let env: Readonly<Record<string, string>>;
 
   beforeAll(async () => {
-    TestCa.days = 365;
     const ca = await TestCa.make(certificates);
     platform = await StaticPlatform.start(DECKHOUSE, ca.certificate);
     const { hosts } = platform;

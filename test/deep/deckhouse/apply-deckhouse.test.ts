@@ -37,7 +37,6 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
   const home = (path: string): string => join(platform.hosts.folder, 'operator', path);
 
   beforeAll(async () => {
-    TestCa.days = 365;
     const ca = await TestCa.make(certificates);
     platform = await StaticPlatform.start(DECKHOUSE, ca.certificate);
     for (const name of ['etcd-2', 'etcd-3', 'etcd-9']) await platform.newMachine(name);

@@ -120,9 +120,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
       stdout
         .split('\n')
         .filter((line) =>
-          /^! (?!.*(a certificate expires in 0 days|the kubelet is not running|there is no backup|(DNS|Pod network) was not checked))/.test(
-            line,
-          ),
+          /^! (?!.*(the kubelet is not running|there is no backup|(DNS|Pod network) was not checked))/.test(line),
         ),
     ).toEqual([]);
     expect(await hosts.operate(write(Operation.backUp()))).toMatchObject({ code: 0 });

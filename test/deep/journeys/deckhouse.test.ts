@@ -48,7 +48,6 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     (await reader.type('kubectl get nodes -o name')).match(/(?<=node\/).+/g) ?? [];
 
   beforeAll(async () => {
-    TestCa.days = 365;
     const ca = await TestCa.make(certificates);
     platform = await StaticGroups.start(DECKHOUSE, ca.certificate);
     const { hosts } = platform;
