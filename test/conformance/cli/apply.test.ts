@@ -253,11 +253,12 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       toy.edit({ size: 2, needs: ['no-docker|no-podman', 'no-sh|sh'] });
       toy.on('check', 'echo no quota; exit 1');
       rmSync(toy.at('masters/192.0.2.1'), { recursive: true });
-      const { code, err } = await toy.kvorum('apply --yes --context nowhere');
+      const { code, out, err } = await toy.kvorum('apply --yes --context nowhere');
       expect([code, toy.ran()]).toEqual([1, ['check', 'status']]);
       expect(err.split('\n- ').slice(1)).toEqual(
-        ['no-docker or no-podman', 'No route to host', 'no quota', 'context nowhere'].map(saying),
+        ['no-docker or no-podman', 'No route to host', 'the check of the step machines', 'context nowhere'].map(saying),
       );
+      expect((out + err).match(/no quota/g)).toHaveLength(1);
     });
 
     it('does not reach a cluster with other masters, or another CA', async () => {
