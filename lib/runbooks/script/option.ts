@@ -87,7 +87,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
       : `if [ -z "$${variable}" ]; then ${variable}=${otherwise}; fi`;
   const known = (option.hosts ?? []).join(' ');
   const eachOf = (names: string): string =>
-    `for one in \${${variable}//,/ }; do case " ${names}  " in *" $one "*) ;; *) refuse "--${name}: $one is not one of ${names}" ;; esac; done`;
+    `for one in \${${variable}//,/ }; do if [[ " ${names} " != *" $one "* ]]; then refuse "--${name}: $one is not one of ${names}"; fi; done`;
   const word = `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`;
   const checks: Readonly<Record<ScriptOption['type'], string>> = {
     master: `case " ${masters}  " in *" $${variable} "*) ;; *) refuse "--${name}: $${variable} is not one of ${masters}" ;; esac`,

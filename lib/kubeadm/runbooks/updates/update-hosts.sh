@@ -23,9 +23,10 @@ warn_of_downtime() {
   fi
 }
 
-# shellcheck disable=SC2016 # Go templates have variables of their own
 warn_of_empty_dirs() {
+  # shellcheck disable=SC2016 # Go templates have variables of their own
   template='{{range .items}}{{$pod := .}}{{range .spec.volumes}}{{range $type, $_ := .}}{{if eq $type "emptyDir"}}'
+  # shellcheck disable=SC2016 # Go templates have variables of their own
   template+='{{$pod.spec.nodeName}} {{$pod.metadata.namespace}}/{{$pod.metadata.name}} {{range $pod.metadata.ownerReferences}}{{.kind}}{{end}}{{"\n"}}'
   template+='{{end}}{{end}}{{end}}{{end}}'
   if pods=$(kube get pods --all-namespaces --field-selector=status.phase=Running -o "go-template=$template"); then
