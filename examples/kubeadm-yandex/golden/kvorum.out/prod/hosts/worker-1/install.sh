@@ -210,6 +210,8 @@ warn_about_former_packages() {
   local request name
   while read -r request; do
     name=${request##*/}
+    # Without it, a host could reach no registry, so nobody should be told to remove it.
+    if [ "$name" = ca-certificates ]; then continue; fi
     if is_selected "$request" && ! matches "$name" "${packages[@]}" && has_package "$name"; then
       warn "the package $name has left the program, but stays installed. If nothing needs it, run: apt-get remove $name"
     fi
