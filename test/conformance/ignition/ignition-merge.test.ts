@@ -30,9 +30,9 @@ function withoutEmpty(json: string, spec: number): string {
     if (Array.isArray(value)) return value.map((item) => cleaned(key, item));
     if (typeof value !== 'object' || value === null) return value;
     const fields = Object.entries(value).map(([name, its]) => [name, cleaned(name, its)] as const);
-    // The one field that is written as null.
-    const kept = fields.filter(([name, its]) => !isEmpty(name, its) && !(key === 'replace' && its === null));
-    return Object.fromEntries(kept);
+    const kept = fields.filter(([name, its]) => !isEmpty(name, its));
+    // Its source is the one field that is written as null.
+    return key === 'replace' && kept.every(([, its]) => its === null) ? {} : Object.fromEntries(kept);
   };
   return JSON.stringify(cleaned('', JSON.parse(json)));
 }
