@@ -34,6 +34,8 @@ const STRICTER: readonly RegExp[] = [
   // Kubernetes rejects these later, in the objects that the module creates.
   / KV1204 \S+tolerations\[\d\]\.(effect|operator) /,
   / KV1205 \S+ingressClass /,
+  // The validator allows spaces around an address, which then goes to the ACME server with them.
+  /^cert-manager KV1206 \S+[eE]mail "(?: .*|.* )"$/,
   // The validator takes a list for a string that has a format.
   /^cert-manager KV1203 \S+([eE]mail|Account) /,
   /^cni-cilium KV1203 \S+nodePortAddresses\[/,
