@@ -45,8 +45,9 @@ describeConformance('kvorum apply on libvirt', { judges: [...LIBVIRT_JUDGES, 'xo
     writeProgram({
       hypervisors: [{ name: 'node3', uri: `qemu+unix:///system?socket=${site.path('none')}` }, ...others],
     });
-    expect(await apply()).toMatch(/nothing was changed, because:[^]*node3 does not answer/);
+    const output = await apply();
     writeProgram();
+    expect(output).toMatch(/node3 does not answer[^]*nothing was changed, because:\n- the check of the step prepare-/);
   });
 
   test('it waits for a person to prepare the hypervisors', async () => {
