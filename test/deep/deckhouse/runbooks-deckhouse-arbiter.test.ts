@@ -115,7 +115,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     const { hosts } = platform;
     const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
     expect(stdout.match(/^etcd-[12] .*(leader|member) .* ready .* empty/gm)).toHaveLength(2);
-    expect(stdout).toMatch(/^etcd-3 +(leader|member) +3\.6\.\d+ +- +- +- +0 *$/m);
+    expect(stdout).toMatch(/^etcd-3 +(leader|member) +3\.6\.\d+ +- +- +- +36\d *$/m);
     expect(
       stdout
         .split('\n')
