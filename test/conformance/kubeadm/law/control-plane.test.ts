@@ -85,6 +85,7 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       'kubectl',
       `*'patch --local '*) KUBECONFIG=/dev/null exec ${judge('kubectl')} "\${@/#--kubeconfig=*/--kubeconfig=/dev/null}" ;;
       *'get configmap kubeadm-config'*) cat "$LAB/stored" ;;
+      *'get configmap cluster-info --ignore-not-found'*) ;;
       *'create configmap kubeadm-config'*) cat ;;
       *'replace -f -') cat > "$LAB/stored" ;;`,
     );
