@@ -22,7 +22,17 @@ export function onCall(journey: Journey) {
     return match![1] ?? '';
   }
 
-  const healthy = () => until('kvorum status exits with 0', async () => (await status()).code === 0, 400_000);
+  async function healthy(): Promise<void> {
+    let findings: readonly string[] = [];
+    const isHealthy = async () => {
+      const { code, lines } = await status();
+      findings = lines;
+      return code === 0;
+    };
+    await until('kvorum status exits with 0', isHealthy, 400_000).catch((error: Error) => {
+      throw new Error([error.message, ...findings].join('\n'), { cause: error });
+    });
+  }
 
   /** A runbook that asks for consent wants the value of its first option typed. */
   async function repair(pattern: RegExp): Promise<void> {
