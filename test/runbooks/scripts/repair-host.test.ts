@@ -177,23 +177,60 @@ itAtLength('a kubelet that is active, but does not answer on its health port, is
   expect([code, stderr]).toEqual([10, expect.stringContaining('the kubelet does not answer on its health port')]);
 });
 
-test.each([
-  ['flannel', 'master-1 master-22', ['delete pod --namespace kube-flannel agent --wait=false']],
-  ['flannel', 'master-1 master-2', []],
-  ['flannel', '', []],
-  ['cilium-cni', 'master-1', []],
-])('with the plugin %s and flannel annotations on the Nodes "%s", it runs %j', async (type, annotated, changes) => {
-  world.write(AT, 'etc/cni/net.d/10-pods.conflist', JSON.stringify({ plugins: [{ type }] }));
-  world.write(AT, 'flannel/subnet.env', 'FLANNEL_SUBNET=10.244.2.1/24\n');
-  const answers = `'get node '*podCIDR*) echo 10.244.2.0/24 ;;
-    'get nodes '*backend-type*) if grep -qs 'delete pod' "$LAB/changes"; then echo master-2; else echo ${annotated}; fi ;;
-    'get pods '*hostNetwork=false*) ;;
-    'get pods '*hostPath*) echo kube-flannel/agent DaemonSet /etc/cni/net.d ;;
-    'delete pod '*) echo "$*" >> "$LAB/changes" ;;`;
-  world.keep('programs/kubectl', KUBECTL.replace("'get node '*podCIDR*) ;;", answers), 0o755);
-  const onDisk = script.replaceAll('/sys/class/net/', '$DISK/net/').replaceAll('/run/flannel/', '$DISK/flannel/');
-  const outcome = await world.run(onDisk, ['--node', 'master-2'], undefined, { DISK: '' });
-  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
+describe('the Pod network', () => {
+  const RESTART = 'delete pod --namespace kube-flannel agent --wait=false';
+
+  /** @param subnet The commands with which kubectl prints the subnet of the Node. */
+  function repair(plugin: string, annotated: string, subnet = 'echo 10.244.2.0/24'): ReturnType<StubHosts['run']> {
+    world.write(AT, 'etc/cni/net.d/10-pods.conflist', JSON.stringify({ plugins: [{ type: plugin }] }));
+    world.write(AT, 'flannel/subnet.env', 'FLANNEL_SUBNET=10.244.2.1/24\n');
+    const answers = `'get node '*podCIDR*) ${subnet} ;;
+      'get nodes '*backend-type*) if grep -qs 'delete pod' "$LAB/changes"; then echo master-2; else echo ${annotated}; fi ;;
+      'get pods '*hostNetwork=false*) ;;
+      'get pods '*hostPath*) echo kube-flannel/agent DaemonSet /etc/cni/net.d ;;
+      'delete pod '*) echo "$*" >> "$LAB/changes" ;;`;
+    world.keep(
+      'programs/kubectl',
+      KUBECTL.replace("'get node '*podCIDR*) ;;", () => answers),
+      0o755,
+    );
+    const onDisk = script.replaceAll('/sys/class/net/', '$DISK/net/').replaceAll('/run/flannel/', '$DISK/flannel/');
+    return world.run(onDisk, ['--node', 'master-2'], undefined, { DISK: '' });
+  }
+
+  function assignSubnets(isOn: boolean): void {
+    for (const { address } of hosts(3)) {
+      world.write(address, `${MANIFESTS}/kube-controller-manager.yaml`, `    - --allocate-node-cidrs=${isOn}\n`);
+    }
+  }
+
+  test.each([
+    ['flannel', 'master-1 master-22', [RESTART]],
+    ['flannel', 'master-1 master-2', []],
+    ['flannel', '', []],
+    ['cilium-cni', 'master-1', []],
+  ])('with the plugin %s and flannel annotations on the Nodes "%s", it runs %j', async (plugin, annotated, changes) => {
+    const outcome = await repair(plugin, annotated);
+    expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
+  });
+
+  test('flannel is restarted only once the controller manager has given the Node a subnet', async () => {
+    assignSubnets(true);
+    const late = `echo >> "$LAB/questions"
+      if [ "$(wc -l < "$LAB/questions")" -gt 2 ]; then echo 10.244.2.0/24; else echo 'no subnet' >> "$LAB/changes"; fi`;
+    const { code, stdout } = await repair('flannel', 'master-1', late);
+    expect([code, world.changes]).toEqual([0, ['no subnet', 'no subnet', RESTART]]);
+    expect(stdout).toMatch(/waiting: .*the controller manager has not given the Node a subnet yet/);
+  });
+
+  test.each([
+    ['cilium-cni', true],
+    ['flannel', false],
+  ])('with the plugin %s and --allocate-node-cidrs=%s, a Node needs no subnet', async (plugin, isOn) => {
+    assignSubnets(isOn);
+    const outcome = await repair(plugin, 'master-1', 'true');
+    expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, []]);
+  });
 });
 
 itAtLength('--manifest replaces the manifest of a component that answers', async () => {

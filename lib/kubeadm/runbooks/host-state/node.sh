@@ -92,10 +92,12 @@ find_stranded() {
   fi
 }
 
-# The Pod network is set up on the host
+# The Pod network is set up on the host.
+# While the subnet is pending, the check fails, which makes the step wait. After a `no`, the step would act without the subnet.
 is_reset_network() {
   assigned=$(on serving << 'HOST'
-kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}'
+cidr=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.spec.podCIDR}')
+if grep -qs -e --allocate-node-cidrs=true /etc/kubernetes/manifests/kube-controller-manager.yaml; then echo "${cidr:-pending}"; else echo "$cidr"; fi
 HOST
   )
   subnet=$(on "$1" << 'HOST'
@@ -103,6 +105,7 @@ HOST
 flannel_subnet
 HOST
   )
+  if [ "$subnet" = pending ]; then echo 'the controller manager has not given the Node a subnet yet' >&2 && exit 1; fi
   state=$(on "$1" << 'HOST'
 # @find_stale_bridge@
 find_stale_bridge
@@ -121,9 +124,7 @@ if [ -n "$stranded" ]; then echo "no: these Pods have addresses of another subne
 if [ -n "$subnet" ]; then
   # flannel annotates its Node only when it starts. If no Node has the annotation, flannel stores its data elsewhere.
   annotated=$(kubectl get nodes --request-timeout=10s -o 'jsonpath={.items[?(@.metadata.annotations.flannel\.alpha\.coreos\.com/backend-type)].metadata.name}')
-  if [[ -n $annotated && " $annotated " != *" $its_name "* ]]; then
-    echo 'no: flannel has not annotated the Node, so other nodes have no route to its Pods' && return
-  fi
+  if [[ -n $annotated && " $annotated " != *" $its_name "* ]]; then echo 'no: flannel has not annotated the Node, so other nodes have no route to its Pods' && return; fi
 fi
 reason=$(kubectl get node "$its_name" --request-timeout=10s -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
 if [[ $reason != *NetworkPluginNotReady* ]]; then echo yes && return; fi

@@ -28,7 +28,13 @@ const FAULTS: readonly (readonly [title: string, host: string, damage: string, f
      : > ../scheduler.conf; rm ../kubelet.conf; kill $(pgrep -f '^kube-apiserver ')`,
     'sa.key differs from what was delivered',
   ],
-  ['a deleted Node', 'master-0', 'kubectl delete node master-0', 'master-0 has joined, but its Node is gone'],
+  [
+    'a deleted Node, while the controller manager waits for its lease',
+    'master-0',
+    `kubectl -n kube-system patch lease kube-controller-manager -p '{"spec":{"holderIdentity":"lost","leaseDurationSeconds":40}}'
+     kill -KILL $(pgrep -f '^kube-controller-manager '); kubectl delete node master-0`,
+    'master-0 has joined, but its Node is gone',
+  ],
 ];
 
 export function repairHosts(journey: Journey, step: Step): void {
@@ -43,6 +49,8 @@ export function repairHosts(journey: Journey, step: Step): void {
         stdout: expect.stringContaining(finding),
       });
       await journey.runbook(`repair-host --node ${host}`);
+      // Without the annotation, the routes to a node last only until the next restart of flannel.
+      expect(await journey.kubectl(`describe node ${host}`)).toContain('flannel.alpha.coreos.com/backend-type');
       await healthy();
     });
   }
