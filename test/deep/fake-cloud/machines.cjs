@@ -48,7 +48,7 @@ function ssh() {
   if (command === 'true') return;
   process.stdout.write('\n--- kvorum ---\n');
   const input = readFileSync(0, 'utf8');
-  const api = /curl .* https:\/\/([\d.]+):6443\/readyz$/.exec(command)?.[1];
+  const api = /curl .* https:\/\/([\d.]+):6443\/readyz --noproxy \1$/.exec(command)?.[1];
   const seconds = /sudo -n bash -s (\d+)/.exec(command)?.[1];
   if (api !== undefined) exit(input.includes('BEGIN CERTIFICATE') && findRunning('address', api) ? 0 : 7);
   if (command.includes('/dev/tcp/')) return void process.stdout.write('124\n');
