@@ -49,7 +49,7 @@ export function repairHosts(journey: Journey, step: Step): void {
         stdout: expect.stringContaining(finding),
       });
       await journey.runbook(`repair-host --node ${host}`);
-      // Without the annotation, the routes to a node last only until the next restart of flannel.
+      // Without the annotation, status may still pass: a flannel that has missed the deletion keeps its routes.
       expect(await journey.kubectl(`describe node ${host}`)).toContain('flannel.alpha.coreos.com/backend-type');
       await healthy();
     });
