@@ -130,8 +130,8 @@ export const STATUS: RunbookCatalogue = {
     'в файловой системе каталога %s закончились inode. Найдите каталог с наибольшим числом файлов и удалите ненужные: %s',
   '%s is read-only. If the kernel log shows disk errors, replace the disk. Otherwise make it writable: %s':
     '%s доступен только для чтения. Если в журнале ядра есть ошибки диска, замените диск. Иначе разрешите запись: %s',
-  '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s':
-    '%s завершился без ошибки %s с назад. kubelet перезапустит его в течение пяти минут. Затем проверьте снова: %s',
+  '%s has stopped without logging an error. Its last log line is %s s old. The kubelet restarts it within five minutes. Then check again: %s':
+    '%s остановился, не записав ошибку в журнал. Последняя запись сделана %s с назад. kubelet перезапустит его в течение пяти минут. Затем проверьте снова: %s',
   'the kubelet is not running%s': 'kubelet не работает%s',
   '%s is not running%s': '%s не работает%s',
   '%s. It fails at every start, so a restart will not help. Restore its files: %s':

@@ -145,10 +145,10 @@ check_programs() {
     found component-down "$RANK_MASTER_SERVICES" problem "$host" '%s is not running%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(error_suffix "$program")" "$(put_back "$program")"
   done
 }
-# was_killed PROGRAM: reports a program that has exited without an error, and that the kubelet has not yet restarted.
+# was_killed PROGRAM: reports a program that has stopped without logging an error, and that the kubelet has not yet restarted.
 was_killed() {
   [[ -z ${answers[$host last-error-$1]-}${answers[$host crashes-$1]-} && ${answers[$host quiet-$1]:-360} -lt 360 ]] &&
-    found component-restarting "$RANK_COMPONENT_STATE" problem "$host" '%s ended %s s ago without an error. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${answers[$host quiet-$1]}" "$status_command"
+    found component-restarting "$RANK_COMPONENT_STATE" problem "$host" '%s has stopped without logging an error. Its last log line is %s s old. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${answers[$host quiet-$1]}" "$status_command"
 }
 # Why the kubelet or the container runtime of the host does not run, and what to do.
 describe_stopped_kubelet() {

@@ -515,7 +515,12 @@ describe('for components it reports', () => {
         world.log('10.0.0.2', 'kube-apiserver', 'I1222 00:18:11.1 1 a.go:1] serving securely');
       },
       4,
-      [['master-2: kube-apiserver ended ', 'within five minutes. Then check again: ./status.sh']],
+      [
+        [
+          'master-2: kube-apiserver has stopped without logging an error',
+          'within five minutes. Then check again: ./status.sh',
+        ],
+      ],
     ],
     [
       'not to restart a kubelet that fails at every start',
