@@ -89,7 +89,7 @@ const ON_DEMAND = listSuites({
   'tool-versions': { tests: ['deep/on-demand/(npm-versions|yandex-provider)'], judges: ['yandex-provider'] },
   'own-kernel': { tests: ['deep/on-demand/own-kernel'] },
   machines: { tests: ['deep/on-demand/(downloads|move-hosts|change-machines)'] },
-  libvirt: { tests: ['deep/on-demand/(libvirt|ignition-boot)'], judges: ['cloud-image', 'ignition-image'] },
+  libvirt: { tests: ['deep/on-demand/(libvirt|ignition-boot)'], judges: ['cloud-image', 'ignition-image'], workers: 2 },
   'full-length': {
     tests: [
       '(?!(?:conformance|deep|lab|runbooks)/).*',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 
+import { LibvirtHosts } from 'kvorum/libvirt';
 import type { LibvirtHostsProps } from 'kvorum/libvirt';
 import { LoginUser } from 'kvorum/machine';
 
@@ -79,7 +80,7 @@ async function itemsOf({ storage, systemd, passwd }: Config): Promise<readonly I
     if (contents !== undefined) items.push([`cat '${path}'`, contents]);
     items.push(...dropins.map((dropin): Item => [`cat '${path}.d/${dropin.name}'`, dropin.contents!]));
     if (enabled !== true) continue;
-    // The image has no container runtime and no balancers: their units only have a preset.
+    // The image has no kubelet and no container runtime, so their units only have a preset.
     if (contents !== undefined) items.push([`systemctl is-enabled '${name}'`, 'enabled\n']);
     else items.push([`grep -cxF 'enable ${name}' /etc/systemd/system-preset/20-ignition.preset`, '1\n']);
   }
@@ -137,10 +138,10 @@ describeConformance('a master that Ignition boots', { judges: [...LIBVIRT_JUDGES
     process.stdout.write(`${items.length} items compared\n`);
   });
 
-  it('has its name, its address on the interface that keepalived uses, and no failed unit', async () => {
+  it('has its name, its address on the interface that programs can name, and no failed unit', async () => {
     expect(await guest('uname -n')).toBe('master01');
-    const name = await guest('awk \'$1 == "interface" { print $2 }\' /etc/keepalived/keepalived.conf');
-    expect(await guest(`ip -4 -brief address show ${name}`)).toMatch(/^lan0 +UP +10\.150\.0\.161\/24$/);
+    const address = await guest(`ip -4 -brief address show ${LibvirtHosts.INTERFACE}`);
+    expect(address).toMatch(/^lan0 +UP +10\.150\.0\.161\/24$/);
     expect(await guest('ip route show default')).toContain('via 10.150.0.1 dev lan0');
     expect(await guest('systemctl --failed --no-legend --plain')).toBe('');
   });
