@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import type { Construct } from 'constructs';
 
+import { Findings } from '../../lib/core';
 import type { AnySchema, StringSchema } from '../../lib/core/schema/schema';
 import type { ResourceTable } from '../../lib/terraform/check-config';
 import { TerraformExpression } from '../../lib/yandex';
@@ -58,6 +59,21 @@ const TEXTS = [
 /** Valid configs of a table: together they have all of its properties, and every one of each choice. */
 export function samplesOf(table: ResourceTable): readonly Record<string, unknown>[] {
   return [0, 1, 2, 3].map((variant) => sampleOf(table.shape, variant) as Record<string, unknown>);
+}
+
+/** Adds the samples of a class to a stack, as `adapt` changes them, and returns their IDs. */
+export function addSamples(
+  stack: Construct,
+  { name, table, type }: Binding,
+  adapt: (sample: Record<string, unknown>, index: number) => object,
+): readonly string[] {
+  return samplesOf(table).map((sample, i) => {
+    const made = new type(stack, `${name}${i}`, adapt(sample, i));
+    if (name === 'LbNetworkLoadBalancer' && i > 0) {
+      Findings.of(made).acknowledge('KV7020', 'All samples have the same values.');
+    }
+    return made.node.id;
+  });
 }
 
 function sampleOf(shape: AnySchema, variant: number): unknown {

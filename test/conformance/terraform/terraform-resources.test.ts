@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../../lib/app';
-import { Findings } from '../../../lib/core';
 import { describeConformance } from '../../judges/shared';
 import { providerVersions, Terraform, terraformNeeds } from '../../judges/terraform';
 import { freshFolder } from '../../support/folders';
-import { BINDINGS, samplesOf } from '../../yandex/bindings';
+import { addSamples, BINDINGS } from '../../yandex/bindings';
 
 describeConformance('every Yandex Cloud resource, with all of its properties', terraformNeeds, () => {
   const folder = freshFolder();
@@ -17,15 +16,13 @@ describeConformance('every Yandex Cloud resource, with all of its properties', t
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     const stack = new TerraformStack(app, 'all');
     const addresses: string[] = [];
-    for (const { name, kind, table, type } of BINDINGS) {
-      for (const [i, sample] of samplesOf(table).entries()) {
-        // Each of several providers has another name, and one has none.
-        const config = kind === 'provider' ? { ...sample, alias: i === 0 ? undefined : `other${i}` } : sample;
-        const made = new type(stack, `${name}${i}`, config);
-        if (name === 'LbNetworkLoadBalancer' && i > 0)
-          Findings.of(made).acknowledge('KV7020', 'All samples have the same values.');
-        if (kind === 'resource') addresses.push(`${table.type}.${name}${i}`);
-      }
+    for (const binding of BINDINGS) {
+      const { kind, table } = binding;
+      // Each of several providers has another name, and one has none.
+      const ids = addSamples(stack, binding, (sample, i) =>
+        kind === 'provider' ? { ...sample, alias: i === 0 ? undefined : `other${i}` } : sample,
+      );
+      if (kind === 'resource') addresses.push(...ids.map((id) => `${table.type}.${id}`));
     }
     app.synth();
     const terraform = new Terraform([version]);

@@ -16,7 +16,7 @@ import { kvorum } from '../../cli/kvorum';
 import { describeConformance } from '../../judges/shared';
 import { Terraform, terraformNeeds } from '../../judges/terraform';
 import { freshFolder } from '../../support/folders';
-import { BINDINGS, samplesOf } from '../../yandex/bindings';
+import { addSamples, BINDINGS } from '../../yandex/bindings';
 
 jest.setTimeout(600_000);
 
@@ -47,12 +47,10 @@ describeConformance("Yandex Cloud's own provider", needs, () => {
 
   it('accepts every resource with all of its properties', async () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
-    for (const { name, kind, table, type } of BINDINGS) {
-      if (kind === 'provider') continue;
-      const stack = new TerraformStack(app, name);
-      new (BINDINGS.find((binding) => binding.kind === 'provider')!.type)(stack, 'yandex', { zone: 'ru-central1-a' });
-      for (const [i, sample] of samplesOf(table).entries())
-        new type(stack, `${name}${i}`, withoutLater(sample) as object);
+    for (const binding of BINDINGS.filter(({ kind }) => kind !== 'provider')) {
+      const stack = new TerraformStack(app, binding.name);
+      new YandexProvider(stack, 'yandex', { zone: 'ru-central1-a' });
+      addSamples(stack, binding, (sample) => withoutLater(sample) as object);
     }
     app.synth();
     const found = await findings(join(folder(), 'cdktf.out/stacks'));
