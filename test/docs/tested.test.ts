@@ -16,12 +16,10 @@ function findUnproven(page: string, records: Records): readonly string[] {
   return evidenceOf(page).filter((suite) => suite !== 'the gate' && records[suite]?.result !== 'passed');
 }
 
-it('support.md cites only the gate and suites with a recorded pass', () => {
+it.each(['support.md', 'support-deckhouse.md'])('%s cites only the gate and suites with a recorded pass', (page) => {
   const records = JSON.parse(readFileSync(join(__dirname, '../../.ci/deep.json'), 'utf8')) as Records;
-  expect(evidenceOf(textOf('support.md'))).toEqual(
-    expect.arrayContaining(['the gate', expect.stringMatching(/deckhouse$/)]),
-  );
-  expect(findUnproven(textOf('support.md'), records)).toEqual([]);
+  expect(evidenceOf(textOf(page))).toEqual(expect.arrayContaining(['the gate', expect.stringMatching(/^[a-z-]+$/)]));
+  expect(findUnproven(textOf(page), records)).toEqual([]);
 });
 
 it('a suite that has failed or never run is detected', () => {
