@@ -52,7 +52,8 @@ for (const [section, ranges] of Object.entries(COMPONENT_FLAGS)) {
   table[section] = groupByRange(namesByMinor);
 }
 
-const source = `// Updated by scripts/component-flags.mjs. Add a flag that \`--help\` hides by hand: the script keeps it if the binary accepts it.
+const source = `// Updated by scripts/component-flags.mjs. Flags that \`--help\` hides must be added by hand; the script keeps them if the
+// binary accepts them.
 
 /** The flags of the Kubernetes components, and the admission plugins, by the range of minor versions that have them. */
 export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = ${JSON.stringify(table, undefined, 2)};

@@ -27,6 +27,18 @@ test.each<[string, string, KubeadmExtraArgs, RegExp]>([
     /kubelet 1.36 has no flag --pod-infra-container-image: it was removed in 1.35/,
   ],
   [
+    'a flag of cAdvisor that is gone',
+    '1.37.2',
+    { kubelet: { containerd: '/run/containerd/containerd.sock' } },
+    /kubelet 1.37 has no flag --containerd: it was removed in 1.37/,
+  ],
+  [
+    'a flag of the cloud controller manager',
+    '1.36.3',
+    { controllerManager: { 'concurrent-node-status-updates': '2' } },
+    /kube-controller-manager 1.36 has no flag --concurrent-node-status-updates/,
+  ],
+  [
     'a flag that comes later',
     '1.34.4',
     { apiServer: { 'tls-curve-preferences': 'X25519' } },
@@ -63,6 +75,7 @@ test.each<[string, string, KubeadmExtraArgs, RegExp]>([
 test.each<[string, KubeadmExtraArgs]>([
   ['1.32.9', { apiServer: { 'cloud-provider': 'external' } }],
   ['1.34.4', { kubelet: { 'pod-infra-container-image': 'registry.example.org/pause:3.10', v: '4' } }],
+  ['1.36.3', { kubelet: { containerd: '/run/containerd/containerd.sock' } }],
   ['1.37.2', { apiServer: { 'audit-webhook-mode': 'batch', 'enable-admission-plugins': 'NodeRestriction' } }],
   ['1.31.14', { controllerManager: { 'concurrent-rc-syncs': '5' }, scheduler: { 'kube-api-qps': '100' } }],
 ])('flags that exist in %s are accepted', (version, extraArgs) => {
