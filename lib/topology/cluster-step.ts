@@ -1,6 +1,7 @@
-import { ApiObject } from 'cdk8s';
+import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
+import { overriddenManifests } from '../core/output/rendered';
 import { constructsOf } from './cluster-mark';
 
 /**
@@ -224,6 +225,9 @@ export function stepsOf(construct: IConstruct): readonly ClusterStep[] {
     .map((step) => ({ ...step, after: (step.after ?? []).flatMap(bypass) }));
 }
 
+/** A chart that overrides `toJson` may write objects that have no construct. */
 function hasObjects(cluster: IConstruct): boolean {
-  return constructsOf(cluster).some((one) => ApiObject.isApiObject(one));
+  return constructsOf(cluster).some((one) =>
+    Chart.isChart(one) ? (overriddenManifests(one) ?? []).length > 0 : ApiObject.isApiObject(one),
+  );
 }

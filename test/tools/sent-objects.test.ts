@@ -124,10 +124,19 @@ it.each([
     expect(ranks).toEqual([...ranks].sort());
 
     const changed = synth(edited(), [...tree, ...added], created.wanted, layout);
-    const rows = changed.rows.map(({ target }) => target.name);
+    // A filtering chart may now rename another object. The row of the one that has gone sends nothing.
+    const rows = changed.rows.map(({ target }) => target.name).filter((key) => key in changed.wanted.objects);
     expect(sentBy(selectTasks(changed, SELECTION))).toEqual(expect.arrayContaining(rows));
   });
   fc.assert(property, runs(cases(40)));
+});
+
+it.each([
+  ['filter', ['ConfigMap/part-0-added']],
+  ['chart', undefined],
+] as const)('a kubeadm cluster whose only part is a %s applies %j', (part, expected) => {
+  const task = tasksOf(synth(kubeadm(), [[part, 0]])).find(({ id }) => id === 'apply');
+  expect(task && sentBy([task])).toEqual(expected);
 });
 
 describe('a new Deckhouse worker', () => {
