@@ -28,8 +28,11 @@ const EXAMPLES = readdirSync(folder).filter((name) => {
   return source.includes('new MultiMasterCluster') && source.includes('export function program');
 });
 
-/** What follows the cluster or only creates it, and changes nothing in a running one. */
-const ABOUT = /\/(?:runbooks|create)\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$|\/dhctl\/[\w-]+\.sh$/;
+/** What follows the cluster, only creates it or says how to log in, and changes nothing in a running one. */
+const ABOUT =
+  /\/(?:runbooks|create)\/|(?:shape|plan|report)\.json$|topology\.svg$|BOOT\.md$|login\.txt$|\/dhctl\/[\w-]+\.sh$/;
+/** The folder of secrets may move. Here that changes only placeholders: the plan compares what is in the folder. */
+const MOVES_SECRETS = /^'~\/\.kvorum\//;
 /** Without the deep tier, one of so many changes is tried. */
 const STRIDE = AT_LENGTH ? 1 : 16;
 
@@ -101,7 +104,8 @@ it.each(EXAMPLES)(
         const changes = compareClusters(from.record, to.record);
         const paths = Object.keys({ ...from.files, ...to.files }).filter((path) => from.files[path] !== to.files[path]);
         const found = changes.flatMap((change) => faultsOf(change, from.record, to.record));
-        const silent = changes.length === 0 && paths.length > 0 ? [`no row for ${paths.join(', ')}`] : [];
+        const needsRow = paths.length > 0 && !MOVES_SECRETS.test(name);
+        const silent = needsRow && changes.length === 0 ? [`no row for ${paths.join(', ')}`] : [];
         const rejected = from.record.platform === 'Deckhouse' ? updateProblems(from, program, scratch()) : undefined;
         return [...silent, ...found, ...deliveryProblems(from, to), ...(rejected ?? [])].map(
           (fault) => `${name}: ${fault}`,
