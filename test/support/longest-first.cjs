@@ -4,7 +4,8 @@ const { dirname } = require('node:path');
 const ofJest = { paths: [dirname(require.resolve('@jest/core', { paths: [require.resolve('jest')] }))] };
 const { default: Sequencer } = require(require.resolve('@jest/test-sequencer', ofJest));
 
-const LONGEST = /\/(?:runbooks-(?:etcd|deckhouse|refused)|etcd-backup|terraform-apply|install|readme)\.test\.ts$/;
+const LONGEST =
+  /\/(?:runbooks-(?:etcd|deckhouse|life|refused)|scripts\/walk|etcd-backup|terraform-apply|install|readme)\.test\.ts$/;
 
 module.exports = class LongestFirst extends Sequencer {
   sort(tests) {
