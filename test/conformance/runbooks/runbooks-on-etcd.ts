@@ -182,8 +182,13 @@ export class EtcdLife {
 
   private async recover(): Promise<void> {
     const path = this.hosts.write('recover-quorum', scriptOf(Operation.recoverQuorum(), this.hosts.shape(3)));
-    if (this.isKilled) await this.hosts.operateWithKills(path, [], 'judged', 'begins end');
-    else {
+    if (this.isKilled) {
+      await this.hosts.operateWithKills(path, [], 'judged', 'begins end');
+      // The last kill comes before or after the end of the recovery. So the next run has that step left, or is refused.
+      const { code, stdout } = await this.hosts.operate(path);
+      expect([0, 10]).toContain(code);
+      expect(repeatedSteps(stdout).filter((line) => /(?<! end): starting/.test(line))).toEqual([]);
+    } else {
       // Its log is damaged, too, so that it does not start any more.
       await this.hosts.shell('etcd-2', 'systemctl stop etcd.service');
       this.damageLog('etcd-2');
