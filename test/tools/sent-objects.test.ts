@@ -139,6 +139,13 @@ it.each([
   expect(task && sentBy([task])).toEqual(expected);
 });
 
+it("--all-steps sends the objects of a chart's own toJson that the lock already has", () => {
+  const tree: Tree = [['filter', 0]];
+  const recorded = synth(kubeadm(), tree, synth(kubeadm(), tree).wanted);
+  expect(sentBy(selectTasks(recorded, SELECTION))).toEqual([]);
+  expect(sentBy(selectTasks(recorded, ALL_STEPS))).toContain('ConfigMap/part-0-added');
+});
+
 describe('a new Deckhouse worker', () => {
   const workers = [0, 1].map((i) => ({ name: `worker-${i}`, address: `10.0.0.2${i}` }));
   const ssh = { user: 'ubuntu', privateKey: SecretValue.unsafePlainText(PEM) };
