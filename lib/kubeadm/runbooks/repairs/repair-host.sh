@@ -170,7 +170,8 @@ only_with_data() {
   fi
 }
 
-# haproxy or keepalived runs with its planned configuration.
+# haproxy or keepalived runs with its planned configuration. The file is written in place, which keeps its owner and mode.
+# The restart counter is reset: systemd may have reached its start limit, and status.sh would report a crash loop.
 is_put_configuration_back() {
   if [ ! -e "$planned/@name@" ]; then echo yes && return; fi
   state=$(on "$1" << 'HOST'
@@ -190,10 +191,8 @@ do_put_configuration_back() {
 mkdir -p /var/lib/kvorum/before-repair
 if [ -e @path@ ]; then cp -a @path@ "/var/lib/kvorum/before-repair/@name@-$(date +%s)"; fi
 # @prepare@
-# Writing in place keeps the owner and the mode.
 cat /var/lib/kvorum/planned/@name@ > @path@
 if [ -e /var/lib/kvorum/delivered/list ]; then bash /etc/kvorum/record.sh add @path@; fi
-# Reset the restart counter: systemd may have reached its start limit, and status.sh would report a crash loop.
 systemctl reset-failed @program@ || true
 systemctl restart @program@
 HOST
