@@ -39,6 +39,11 @@ is_known() {
   }
 }
 
+is_unfinished() {
+  # is_unfinished JOURNAL: whether a run has begun a change, and no run has finished since.
+  is_unfinished() { awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /@harmless_ids@/ { open = 1 } END { exit !open }' "$1" 2> /dev/null; }
+}
+
 # The operator's kubectl, for a read-only script.
 kubectl() {
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"

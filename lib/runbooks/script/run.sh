@@ -29,8 +29,7 @@ print_progress() {
 }
 # give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {
-  local code=$1
-  shift
+  local code=$1 cause=$2
   # Under `kvorum apply`, one Ctrl-C arrives twice: from the terminal, and forwarded.
   trap '' INT
   set_progress '' || true
@@ -40,13 +39,15 @@ give_up() {
     say ''
     tell 'You are at: %s' "$current"
     if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
-    if [ -z "$changed" ]; then
-      tell 'Nothing was changed.'
-    else
+    if [ -n "$changed" ]; then
       tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$rollback"
+    elif is_unfinished "$journal"; then
+      tell 'This run changed nothing, but an earlier one has begun its changes and has not finished. Its completed steps are kept.'
+    else
+      tell 'Nothing was changed.'
     fi
-    say "$*"
+    say "$cause"
     if ! is_under_apply; then tell 'To try again, run: %s' "$own_command"; fi
   } >&2
   # status.sh advises another repair after one that has failed, but not after one that was interrupted.

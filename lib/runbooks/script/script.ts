@@ -8,7 +8,7 @@ import { HARMLESS_STEP_IDS } from '../step';
 import type { RunbookText } from '../text';
 import { extractBashMessages, text } from '../text';
 import { addresses, askedOnly, remoteFunction } from './addresses';
-import { HELP, IS_KNOWN, requirements } from './beginning';
+import { HELP, IS_KNOWN, IS_UNFINISHED, requirements } from './beginning';
 import { FORMAT } from './format';
 import { ANSWER, hostFunctions } from './host-functions';
 import { hostKeyPrompts } from './host-keys';
@@ -178,6 +178,7 @@ function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
     requirements(10),
     '',
     IS_KNOWN,
+    IS_UNFINISHED,
     ANSWER,
     '',
     '# --- the cluster',

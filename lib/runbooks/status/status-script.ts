@@ -4,14 +4,13 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
 import { addresses, askedOnly, remoteFunction } from '../script/addresses';
-import { HELP, IS_KNOWN, KUBECTL, requirements } from '../script/beginning';
+import { HELP, IS_KNOWN, IS_UNFINISHED, KUBECTL, requirements } from '../script/beginning';
 import { hostFunctions } from '../script/host-functions';
 import { ASK_KUBECTL, HOST_MESSAGES, identityQuestion, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
 import transport from '../script/transport.sh';
-import { HARMLESS_STEP_IDS } from '../step';
 import { missingKeys } from '../steps/backup';
 import { HAS_EXPIRED } from '../steps/kubeconfig';
 import { canLoseMore } from '../steps/members';
@@ -136,7 +135,8 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
           SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
         ]
       : []),
-    part(records, { ...values, missing_keys: missingKeys(cluster), harmless_ids: HARMLESS_STEP_IDS.source }),
+    IS_UNFINISHED,
+    part(records, { ...values, missing_keys: missingKeys(cluster) }),
     part(redact),
     part(textOutput, values),
     part(jsonOutput, values),

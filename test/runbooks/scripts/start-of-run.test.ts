@@ -41,6 +41,19 @@ test.each([
   expect(stdout.includes('master-1 is skipped: it has already rebooted, 60 min ago')).toBe(!reboots);
 });
 
+test.each([
+  ['no run', [], 'Nothing was changed.'],
+  ['a finished run', [...run(2, 'reboot-master-1'), 'END 0123'], 'Nothing was changed.'],
+  ['a run that has only taken a backup', run(2, 'backup'), 'Nothing was changed.'],
+  ['an interrupted run', run(2, 'reboot-master-1'), 'This run changed nothing, but an earlier one has begun'],
+])('a run that fails before its first change, after %s', async (_, journal, message) => {
+  world.keep('runbook.journal', ['format 1', ...journal, ''].join('\n'));
+  world.power('10.0.0.1', false);
+  const { code, stderr } = await world.run(SCRIPT.replace(/^(step reboot\S* \S+) \d+/m, '$1 1'));
+  expect([code, world.changes]).toEqual([10, []]);
+  expect(stderr.match(/^.*(?:Nothing was changed|changed nothing).*$/gm)).toEqual([expect.stringContaining(message)]);
+});
+
 test('--since still names another time', async () => {
   await world.run(SCRIPT, ['--since', '2 hours ago']);
   expect(world.changes).toEqual([]);

@@ -16,6 +16,8 @@ export const COMMON: RunbookCatalogue = {
   'Nothing was changed.': 'Ничего не изменено.',
   'Stopped. Completed steps are kept: run the same command to resume.':
     'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.',
+  'This run changed nothing, but an earlier one has begun its changes and has not finished. Its completed steps are kept.':
+    'Этот запуск ничего не изменил, но один из предыдущих начал изменения и не закончил их. Его завершённые шаги сохранены.',
   'To try again, run: %s': 'Чтобы повторить попытку, выполните: %s',
   '      %s: starting. Goal: %s': '      %s: начинаем. Цель: %s',
   'wait  %s (%s s): %s': 'wait  %s (%s с): %s',

@@ -77,7 +77,7 @@ check_runs() {
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi
     name=$(basename "$journal" .journal)
-    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /@harmless_ids@/ { open = 1 } END { exit !open }' "$journal"; then
+    if is_unfinished "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
       unfinished=$name

@@ -45,6 +45,8 @@ is_known() {
   number=$(sed -nE '1s/^format ([0-9]+)$/\1/p' "$1" 2> /dev/null || true)
   [ "${number:-1}" -le 1 ]
 }
+# is_unfinished JOURNAL: whether a run has begun a change, and no run has finished since.
+is_unfinished() { awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys|copy-[0-9]+|edits-.+)$/ { open = 1 } END { exit !open }' "$1" 2> /dev/null; }
 # answer COMMAND...: prints yes if it succeeds, and no otherwise.
 answer() {
   if "$@"; then echo yes; else echo no; fi
@@ -632,9 +634,10 @@ in_russian() {
     'wait  %s (%s s): %s') printf '%s\n' 'wait  %s (%s с): %s' ;;
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
     'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
-    'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
+    'This run changed nothing, but an earlier one has begun its changes and has not finished. Its completed steps are kept.') printf '%s\n' 'Этот запуск ничего не изменил, но один из предыдущих начал изменения и не закончил их. Его завершённые шаги сохранены.' ;;
+    'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'To try again, run: %s') printf '%s\n' 'Чтобы повторить попытку, выполните: %s' ;;
     'waiting for the lock on %s') printf '%s\n' 'ждём блокировку на %s' ;;
     'Resuming the run that began at %s. To repeat its work, add: --since now') printf '%s\n' 'Продолжается запуск, начатый в %s. Чтобы повторить его работу, добавьте: --since now' ;;
@@ -747,8 +750,7 @@ print_progress() {
 }
 # give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {
-  local code=$1
-  shift
+  local code=$1 cause=$2
   # Under `kvorum apply`, one Ctrl-C arrives twice: from the terminal, and forwarded.
   trap '' INT
   set_progress '' || true
@@ -758,13 +760,15 @@ give_up() {
     say ''
     tell 'You are at: %s' "$current"
     if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
-    if [ -z "$changed" ]; then
-      tell 'Nothing was changed.'
-    else
+    if [ -n "$changed" ]; then
       tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$rollback"
+    elif is_unfinished "$journal"; then
+      tell 'This run changed nothing, but an earlier one has begun its changes and has not finished. Its completed steps are kept.'
+    else
+      tell 'Nothing was changed.'
     fi
-    say "$*"
+    say "$cause"
     if ! is_under_apply; then tell 'To try again, run: %s' "$own_command"; fi
   } >&2
   # status.sh advises another repair after one that has failed, but not after one that was interrupted.
