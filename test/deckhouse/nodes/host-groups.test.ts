@@ -183,8 +183,11 @@ describe('random options', () => {
       const { staticInstances: _staticInstances, ...spec } = program().spec;
       return spec;
     } catch (e) {
-      if (!KvorumError.isKvorumError(e)) throw e;
-      return e.all.map(({ code }) => code);
+      if (KvorumError.isKvorumError(e)) return e.all.map(({ code }) => code);
+      // Some rules run during the synth, whose errors cdk8s joins into one text.
+      const codes = (e as Error).message.match(/(?<=^ {2}\[.*\] )KV\d+/gm);
+      if (codes === null) throw e;
+      return [...codes];
     }
   };
   const front = (prod: MultiMasterCluster): Manifest => manifestOf(manifestsOf(prod), 'NodeGroup', 'front');
@@ -207,7 +210,7 @@ describe('random options', () => {
         expect(specOf(added)).toEqual(alone);
         if (!Array.isArray(alone)) accepted += 1;
       }),
-      runs(60),
+      { ...runs(60), examples: [[{ kubelet: { memorySwap: { limitedSwap: { size: '1G' } } } }]] },
     );
     expect(accepted).toBeGreaterThan(10);
   });
