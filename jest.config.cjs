@@ -58,6 +58,8 @@ const { availableParallelism } = require('node:os');
 module.exports = {
   // By default jest leaves one of two cores idle.
   maxWorkers: Math.max(2, availableParallelism() - 1),
+  // In milliseconds. A worker with a large heap is slow to exit, and after 500 jest would report it as a leak.
+  workerGracefulExitTimeout: 5000,
   globalSetup: '<rootDir>/test/support/own-tmp.cjs',
   reporters: ['default', '<rootDir>/test/support/skip-reporter.cjs'],
   testSequencer: '<rootDir>/test/support/longest-first.cjs',
