@@ -16,7 +16,7 @@ export const CHANGES = {
     level: 'error',
     title: 'the lock was written by a newer version of the library',
     explanation: 'It may contain data that this version does not support and would lose.',
-    fix: 'update the library to the version that your colleagues use',
+    fix: 'run `npm install`, to get the version that your colleagues use',
     source: 'kvorum',
   }),
   secretInLock: defineFinding('operations', {

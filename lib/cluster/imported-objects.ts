@@ -2,6 +2,7 @@ import type { ApiObject } from 'cdk8s';
 
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { keyOfObject } from '../changes/lock/object-keys';
+import { isUnknown } from '../changes/lock/unknown-parts';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import { recordedKey } from './recorded-output';
@@ -9,7 +10,8 @@ import { writtenObjects } from './written-objects';
 
 /**
  * The objects that were taken over with a running cluster, and that `kvorum apply` has no consent to send. The list is
- * made once, for a lock that has none. So an object that the program gets later is not in it.
+ * made once, for a cluster that is not in the lock, or whose list is unknown.
+ * So an object that the program gets later is not in it.
  *
  * @param mayBeImported Undefined if the distribution is never imported.
  */
@@ -17,7 +19,8 @@ export function importedObjects(
   { chart, deployed }: ClusterContext,
   mayBeImported: ((object: ApiObject) => boolean) | undefined,
 ): ClusterRecord['imported'] {
-  if (deployed?.imported !== undefined) {
+  if (deployed !== undefined && !isUnknown(deployed, 'imported')) {
+    if (deployed.imported === undefined) return undefined;
     const written = new Set(writtenObjects(chart).map(({ manifest }) => keyOfObject(manifest)));
     return deployed.imported.filter((key) => written.has(key) || Object.hasOwn(deployed.objects, key));
   }

@@ -1,5 +1,6 @@
 import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
+import { withUnknown } from '../changes/lock/unknown-parts';
 import { LIBRARY_VERSION } from '../core/version';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -37,7 +38,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const network = descriptions.find((one) => one._network !== undefined)?._network;
   const imported = importedObjects(context, descriptions.find((one) => one._mayBeImported)?._mayBeImported);
   const digests = new OutputDigests(context.deployed, descriptions);
-  return {
+  const record: ClusterRecord = {
     library: LIBRARY_VERSION,
     tracked: {
       ...(Object.assign({}, ...descriptions.map(({ tracked }) => tracked)) as ClusterRecord['tracked']),
@@ -76,8 +77,12 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     ...(network === undefined ? {} : { network }),
     unsent: unsentObjects(context, network, imported),
     ...(imported === undefined ? {} : { imported }),
-    ...(machines.length === 0 ? {} : { machines: recordedMachines(machines, digests), exactMachines: true }),
+    ...(machines.length === 0 ? {} : { machines: recordedMachines(machines, digests) }),
   };
+  return withUnknown(
+    record,
+    descriptions.flatMap(({ _unknown = [] }) => _unknown),
+  );
 }
 
 /** Several strategies may hold something back for the same runbook. */

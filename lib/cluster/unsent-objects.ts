@@ -1,6 +1,7 @@
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { keyOfObject, kindOf } from '../changes/lock/object-keys';
 import { FILE } from '../changes/lock/tracked-fields';
+import { isUnknown } from '../changes/lock/unknown-parts';
 import { isNetworkReplaced } from '../changes/rows/pod-network';
 import type { ClusterContext } from '../roles/cluster-context';
 import { membersOf } from '../topology/cluster-mark';
@@ -20,16 +21,16 @@ export function unsentObjects(
 ): readonly string[] {
   const { deployed } = context;
   if (deployed === undefined) return [];
-  const isNewNetwork =
-    deployed.unsent === undefined || deployed.network === undefined || isNetworkReplaced(deployed.network, network);
+  const isGuess = isUnknown(deployed, 'unsent');
+  const isNewNetwork = isGuess || deployed.network === undefined || isNetworkReplaced(deployed.network, network);
   const ofNetwork = isNewNetwork ? Object.keys(network ?? {}).filter((key) => kindOf(key) !== FILE) : [];
-  const unsent = new Set([...(deployed.unsent ?? skippedByEarlierReleases(context)), ...ofNetwork]);
+  const unsent = new Set([...(isGuess ? possiblyUnsent(context) : (deployed.unsent ?? [])), ...ofNetwork]);
   for (const key of imported) unsent.delete(key);
   return [...unsent].sort();
 }
 
-/** Releases up to 0.3.0 sent no nested chart, and nothing at all if a kubeadm cluster got its first object late. */
-function skippedByEarlierReleases({ chart }: ClusterContext): readonly string[] {
+/** The objects of nested charts, or all objects if the cluster may have been created without a step that sends them. */
+function possiblyUnsent({ chart }: ClusterContext): readonly string[] {
   const hadNoStep = stepsOf(chart).some((step) => step._needsObjects === true);
   const sent = hadNoStep ? [] : [chart, ...membersOf(chart)];
   return writtenObjects(chart)

@@ -14,7 +14,12 @@ import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
-import { mayLackAnonymousLimit, SETS_ANONYMOUS_LIMIT, withAnonymousLimit } from './changes/anonymous-requests';
+import {
+  mayLackAnonymousLimit,
+  SETS_ANONYMOUS_LIMIT,
+  withAnonymousLimit,
+  withUnknownAnonymousLimit,
+} from './changes/anonymous-requests';
 import { deliveredFiles } from './changes/changed-files';
 import { changePlans, clusterRunbooks } from './changes/cluster-runbooks';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
@@ -142,7 +147,7 @@ export class Kubeadm implements IDistribution {
       !this.changePlans(context, input).some(
         (plan) => !isRefusal(plan) && SETS_ANONYMOUS_LIMIT.includes(plan.operation),
       );
-    return isPostponed ? description : withAnonymousLimit(description);
+    return isPostponed ? withUnknownAnonymousLimit(description) : withAnonymousLimit(description);
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {

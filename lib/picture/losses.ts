@@ -91,7 +91,7 @@ export function worstOf(losses: readonly Loss[], sort: Loss['sort']): Loss | und
 
 /** One line for each kind of loss that a change makes better or worse. */
 export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly string[] {
-  // Older locks do not record the request route, and would be evaluated as a different cluster.
+  // A record whose route is unknown would be evaluated as a different cluster.
   if (Object.keys(before.route).length === 0) return [];
   const were = computeLosses(before);
   const are = computeLosses(after);

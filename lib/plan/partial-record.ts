@@ -7,7 +7,8 @@ import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { isWithin, recordedContents } from '../changes/lock/contents';
 import { isSame } from '../changes/lock/lock-text';
 import { keysOfBoth, kindOf, splitFieldKey } from '../changes/lock/object-keys';
-import { isTracked, MACHINE, OF_VERSION_1, RESOURCE, SETTINGS, STACK } from '../changes/lock/tracked-fields';
+import { isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../changes/lock/tracked-fields';
+import { withKnown } from '../changes/lock/unknown-parts';
 import { entryDigest } from '../changes/rows/machine-configs';
 import { POD_NETWORK } from '../changes/rows/pod-network';
 import { withZones } from '../changes/rows/zones';
@@ -88,7 +89,8 @@ class PartialRecord {
       imported: after.imported,
       machines: this.machines(objects),
     }) as ClusterRecord;
-    return withZones(record, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);
+    const known = withKnown(record, ['unsent', 'imported', ...Object.keys(fields)]);
+    return withZones(known, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);
   }
 
   private left(object: string): readonly Row[] {
@@ -131,7 +133,7 @@ class PartialRecord {
   private tracked(): ClusterRecord['tracked'] {
     const { before, after } = this.records;
     if (this.newKinds.length === 0) return before.tracked;
-    return merge(before.tracked ?? OF_VERSION_1, after.tracked ?? {}, (key) => this.newKinds.includes(kindOf(key)));
+    return merge(before.tracked ?? {}, after.tracked ?? {}, (key) => this.newKinds.includes(kindOf(key)));
   }
 
   private hosts(): ClusterRecord['hosts'] {

@@ -1,6 +1,7 @@
 import type { ApiObject } from 'cdk8s';
 
 import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
+import type { UnknownPart } from '../changes/lock/unknown-parts';
 import type { ApiRoute } from '../topology/api-route';
 
 /**
@@ -53,6 +54,12 @@ export interface ClusterDescription {
    * @internal
    */
   readonly _network?: ClusterRecord['network'];
+  /**
+   * The fields that the lock lists as unknown, and that the program cannot fill in either.
+   *
+   * @internal
+   */
+  readonly _unknown?: readonly UnknownPart[];
   /**
    * Whether an object may have been taken over with a running cluster, so that another tool may own it.
    *

@@ -196,7 +196,7 @@ export interface ClusterStep {
    */
   readonly until?: StepCondition;
   /**
-   * Whether the step is left out if the cluster has no objects at the synth. Releases up to 0.3.0 always left it out.
+   * Whether the step is left out if the cluster has no objects at the synth.
    *
    * @internal
    */

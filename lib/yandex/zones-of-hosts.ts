@@ -34,7 +34,7 @@ function sortZones(zones: readonly string[]): readonly YandexZone[] {
  * the zone with the fewest hosts, which is round-robin in a new cluster.
  *
  * @param names The hosts, in order.
- * @param deployed The cluster in the lock. A lock written by an earlier version has no zones.
+ * @param deployed The cluster in the lock. Its zones may be unknown.
  */
 export function assignZones(
   names: readonly string[],

@@ -1,7 +1,6 @@
 import type { ClusterRecord } from '../lock/cluster-record';
 import { isSame } from '../lock/lock-text';
 import { keysOfBoth, splitFieldKey } from '../lock/object-keys';
-import { resolveAlias } from '../lock/stored-values';
 import { isTracked } from '../lock/tracked-fields';
 
 /** The fields of a record, and the list of fields that the release that wrote it tracked. */
@@ -14,9 +13,9 @@ export function changedFields(before: RecordedFields, after: RecordedFields): re
   );
 }
 
-/** The value of a field, with the identifiers of this release. Undefined if the record does not have the field. */
+/** The value of a field. Undefined if the record does not have the field. */
 export function fieldValue({ fields }: RecordedFields, key: string): unknown {
-  return resolveAlias(key, fields[key]?.value);
+  return fields[key]?.value;
 }
 
 /**

@@ -15,7 +15,7 @@ export function certificateDigests(keys: Keys = {}): NonNullable<Keys> {
   return Object.fromEntries(Object.entries(keys).filter(([name]) => name.startsWith(PREFIX)));
 }
 
-/** The files of the CAs whose certificates differ from those in the lock. A lock of an earlier release has none. */
+/** The files of the CAs whose certificates differ from those in the lock. One that the lock lacks is not compared. */
 export function changedCertificates(known: Keys, current: Keys): readonly string[] {
   return Object.entries(certificateDigests(current)).flatMap(([name, digest]) =>
     (known?.[name] ?? digest) === digest ? [] : name.slice(PREFIX.length),

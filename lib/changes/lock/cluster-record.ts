@@ -1,5 +1,5 @@
 import type { FieldChange, Schema } from '../../core/schema/schema';
-import { flag, integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
+import { integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ApiRoute } from '../../topology/api-route';
 import { API_ROUTE } from '../../topology/api-route';
 
@@ -79,9 +79,9 @@ export interface ClusterRecord {
    */
   readonly revision?: Revision;
   /**
-   * The version of the library that wrote the record.
+   * The release that last wrote the whole record.
    *
-   * @default - a release that wrote version 1 locks
+   * @default - kvorum did not write it
    */
   readonly library?: string;
   /**
@@ -94,9 +94,16 @@ export interface ClusterRecord {
   /**
    * The fields that the library tracked, by kind. Other fields were not recorded, so they may have been set.
    *
-   * @default - the fields tracked in version 1 locks
+   * @default - no kind has a list
    */
   readonly tracked?: Readonly<Record<string, readonly string[]>>;
+  /**
+   * The parts and fields that the record lacks because nobody knows them, as after a migration or an adoption: `zones`,
+   * `kubeadm anonymousRequests`. `kvorum apply` fills them in.
+   *
+   * @default - none
+   */
+  readonly unknown?: readonly string[];
   /** Its distribution, for example `Deckhouse`. */
   readonly platform: string;
   /**
@@ -118,7 +125,7 @@ export interface ClusterRecord {
   /**
    * The route of an API request.
    *
-   * @default - the library that wrote the lock did not record it
+   * @default - unknown
    */
   readonly route?: ApiRoute;
   /** Fields whose change has side effects, by object and property: `NodeGroup/worker spec.kubelet.maxPods`. */
@@ -134,21 +141,21 @@ export interface ClusterRecord {
    * Their contents, by object and path, so that a plan can show what differs. Secrets, long strings, and anything that
    * the library did not generate are stored as digests. Values in `held` are not repeated.
    *
-   * @default - the library that wrote the lock did not record it
+   * @default - a plan shows only that an object differs
    */
   readonly contents?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
    * The objects of the Pod network, each with digests of its contents. A manifest in the hosts' image is `file/PATH`.
    * They are separate from `objects`, because GitOps does not deliver them.
    *
-   * @default - the distribution installs no manifest, or the library that wrote the lock did not record it
+   * @default - the distribution installs no manifest, or it has not been recorded yet
    */
   readonly network?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
    * The objects that wait for their first delivery. People may have edited them, so `kvorum apply` overwrites one only
    * with consent. The synth copies this list from the lock, so only `kvorum apply` shortens it.
    *
-   * @default - those that releases up to 0.3.0 did not send. An adopted cluster has this default too
+   * @default - none
    */
   readonly unsent?: readonly string[];
   /**
@@ -156,7 +163,7 @@ export interface ClusterRecord {
    * namespace, so `kvorum apply` sends one only with consent, even if it is missing. One that equals the live object stays
    * listed, because its owner may change it later.
    *
-   * @default - the recorded objects that may come from `kvorum import`
+   * @default - none
    */
   readonly imported?: readonly string[];
   /**
@@ -175,15 +182,9 @@ export interface ClusterRecord {
   /**
    * Digests of the entries of all machine configs, by path or name: one for all hosts, or one for each.
    *
-   * @default - the library that wrote the lock did not record them
+   * @default - a plan shows only that a machine config differs
    */
   readonly machines?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
-  /**
-   * Whether a single digest in `machines` means that every host has the entry.
-   *
-   * @default - it only means that the entry is the same on all hosts that have it
-   */
-  readonly exactMachines?: boolean;
   /**
    * Digests of the keys that are needed to read the cluster's data, by file name, and of the certificates of its CAs.
    *
@@ -235,6 +236,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   library: optional(text()),
   program: optional(text(DIGEST)),
   tracked: optional(map(list(text()))),
+  unknown: optional(list(text())),
   platform: required(text()),
   version: optional(text()),
   kubernetes: optional(text()),
@@ -267,7 +269,6 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   namespaces: optional(map(text())),
   preexisting: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
-  exactMachines: optional(flag()),
   keys: optional(map(text(DIGEST))),
   moved: optional(map(text())),
   accepted: optional(object<Acceptance>({ plan: optional(text()), byHand: optional(text()) })),

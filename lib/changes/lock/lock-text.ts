@@ -1,15 +1,13 @@
 import { isPlain } from '../../core/schema/type-guards';
+import { LIBRARY_VERSION } from '../../core/version';
 import type { ClusterRecord } from './cluster-record';
 
-/**
- * The lock format version. Older versions can still be read. Version 2 lists the fields that its writer tracked, and
- * later releases may add fields to it. A new version is only needed for additions that older releases must not ignore.
- */
-export const LOCK_VERSION = 2;
+/** The lock format version. It goes up whenever a record needs a migration: see `migrations/`. */
+export const LOCK_VERSION = 3;
 
 /** Serializes a lock. The same clusters always give the same text. */
 export function serializeLock(clusters: Readonly<Record<string, ClusterRecord>>): string {
-  return `${entries({ version: LOCK_VERSION, clusters }, 0, DEEPEST)}\n`;
+  return `${entries({ version: LOCK_VERSION, writer: LIBRARY_VERSION, clusters }, 0, DEEPEST)}\n`;
 }
 
 /** The depth at which each entry is written on one line: a host, a field, a digest. */

@@ -7,28 +7,37 @@ import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { propertyPath } from '../../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
-import { integer, map, object, required } from '../../core/schema/schema';
+import type { Schema } from '../../core/schema/schema';
+import { integer, map, object, optional, required, text as textField } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 import { withoutByteOrderMark } from '../../core/values/saved-text';
+import { isOlderRelease, LIBRARY_VERSION } from '../../core/version';
 import { NotJson } from '../../yaml/json-tokens';
 import { LineMap } from '../../yaml/line-map';
 import type { ChangeFinding } from '../change';
 import { CHANGES } from '../codes';
 import type { ClusterRecord } from './cluster-record';
 import { CLUSTER_RECORD } from './cluster-record';
-import { migrateFields } from './earlier-fields';
-import { migrateKeys } from './earlier-keys';
 import { linesOfJson } from './json-places';
 import { dropUnknownFields } from './later-fields';
 import { LOCK_VERSION, serializeLock } from './lock-text';
+import { EARLIER_RECORD, migrateRecord } from './migrations';
 import { asSuccessor } from './revision';
 
 interface LockFile {
   readonly version: number;
+  /** The release that last wrote the file. */
+  readonly writer?: string;
   readonly clusters: Readonly<Record<string, ClusterRecord>>;
 }
 
-const FILE = object<LockFile>({ version: required(integer({ min: 1 })), clusters: required(map(CLUSTER_RECORD)) });
+function fileSchema(record: Schema<ClusterRecord>): Schema<LockFile> {
+  return object<LockFile>({
+    version: required(integer({ min: 1 })),
+    writer: optional(textField()),
+    clusters: required(map(record)),
+  });
+}
 
 /**
  * The deployed state of a program's clusters: `kvorum.lock.json`, which is committed with the program.
@@ -57,13 +66,17 @@ export class Lock {
       refuse(CHANGES.badLock, { message: `line ${conflict + 1} is a merge conflict marker`, fix });
     }
     const json = jsonOf(text, refuse);
-    const version: unknown = isPlain(json) ? json.version : undefined;
+    const { version, writer }: Readonly<Record<string, unknown>> = isPlain(json) ? json : {};
     if (typeof version === 'number' && version > LOCK_VERSION) {
-      refuse(CHANGES.newerLock, { message: `the lock has version ${version}`, allowed: `up to ${LOCK_VERSION}` });
+      const by = typeof writer === 'string' ? `, from kvorum ${writer}` : '';
+      const allowed = `up to ${LOCK_VERSION}, in kvorum ${LIBRARY_VERSION}`;
+      refuse(CHANGES.newerLock, { message: `the lock has version ${version}${by}`, allowed });
     }
-    // Version 1 is frozen, so any field outside its schema was written by hand.
-    const { value, later } = version === 1 ? { value: json, later: [] } : dropUnknownFields(FILE, json);
-    const problems = [...checkSchema(FILE, value, '', ANY_TARGET), ...validateNull(value)];
+    const isCurrent = version === LOCK_VERSION;
+    const schema = fileSchema(isCurrent ? CLUSTER_RECORD : EARLIER_RECORD);
+    // No later release writes an earlier version, so any field outside its schema was written by hand.
+    const { value, later } = isCurrent ? dropUnknownFields(schema, json) : { value: json, later: [] };
+    const problems = [...checkSchema(schema, value, '', ANY_TARGET), ...validateNull(value)];
     const lines = problems.length > 0 ? linesOfJson(text) : undefined;
     const errors = problems.map(({ details }) => {
       const line = lineAt(lines!, details.property ?? '');
@@ -72,9 +85,10 @@ export class Lock {
     if (errors.length > 0) raise(joinErrors(errors));
     const key = text.split('\n').findIndex((line) => line.includes('PRIVATE KEY-----'));
     if (key >= 0) refuse(CHANGES.secretInLock, { message: `line ${key + 1} holds a private key` });
-    const records = Object.entries((value as LockFile).clusters);
-    const migrated = records.map(([name, record]) => [name, migrateFields(migrateKeys(record))] as const);
-    return new Lock(Object.fromEntries(migrated), later);
+    const parsed = value as LockFile;
+    if (isCurrent) return new Lock(parsed.clusters, later, parsed.writer);
+    const migrated = Object.entries(parsed.clusters).map(([name, record]) => [name, migrateRecord(record)] as const);
+    return new Lock(Object.fromEntries(migrated));
   }
 
   /**
@@ -104,7 +118,26 @@ export class Lock {
      * @internal
      */
     public readonly _later: readonly string[] = [],
+    /**
+     * The release that wrote the file. Undefined if the lock is not from a file, or was migrated.
+     *
+     * @internal
+     */
+    public readonly _writer?: string,
   ) {}
+
+  /**
+   * The newest release that has written the file or one of its records.
+   *
+   * @internal
+   */
+  public get _newestRelease(): string | undefined {
+    const releases = Object.values(this.records).flatMap(({ library }) => library ?? []);
+    return releases.reduce<string | undefined>(
+      (newest, release) => (isOlderRelease(newest ?? '', release) ? release : newest),
+      this._writer,
+    );
+  }
 
   /** The names of the clusters. */
   public get clusters(): readonly string[] {

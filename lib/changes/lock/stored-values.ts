@@ -36,11 +36,6 @@ export function storedRuntimeObstacle(configuration: string, folder: string): st
 
 const RUNTIME_OBSTACLE = /^refused while NodeGroupConfiguration (\S+) writes to (\S+): /;
 
-/** Identifiers that earlier releases stored, by the key of the field. */
-const ALIASES: ReadonlyMap<string, ReadonlyMap<unknown, string>> = new Map([
-  ['kubeadm etcd', new Map([['outside of the cluster', STORED.externalEtcd]])],
-]);
-
 /** Labels by property. Other properties hold users' values, which are shown unchanged even if they equal an identifier. */
 const VALUE_LABELS: readonly { readonly property: RegExp; readonly value: string; readonly label: string }[] = [
   { property: /^(?:audit|replacing)$/, value: STORED.none, label: 'none' },
@@ -54,15 +49,6 @@ const BALANCER_LABELS: ReadonlyMap<string, string> = new Map([
   [STORED.cloudBalancer, 'cloud load balancer'],
   [STORED.externalBalancer, 'external load balancer'],
 ]);
-
-/**
- * Replaces an identifier of an earlier release with the current one, and returns any other value unchanged.
- *
- * @param key The key of the field in a record, such as `kubeadm etcd`.
- */
-export function resolveAlias(key: string, value: unknown): unknown {
-  return ALIASES.get(key)?.get(value) ?? value;
-}
 
 /** The value of a property as the plan shows it. */
 export function valueLabel(property: string, value: unknown): unknown {

@@ -8,46 +8,7 @@ import { kindOf } from './object-keys';
  */
 export type TrackedFields = Readonly<Record<string, readonly string[]>>;
 
-/** The fields that were tracked in version 1 locks, which do not list them. They never change. */
-export const OF_VERSION_1: TrackedFields = {
-  ClusterConfiguration: [
-    ...['clusterType', 'cloud', 'podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix'],
-    ...['kubernetesVersion', 'defaultCRI'],
-  ],
-  'ModuleConfig/control-plane-manager': [
-    ...['spec.settings.apiserver', '!spec.settings.apiserver.publishAPI'],
-    ...['spec.settings.etcd.maxDbSize', 'spec.settings.kubernetesVersion'],
-  ],
-  NodeGroup: [
-    ...['spec.nodeType', 'spec.cri.type', 'spec.cri.containerd.maxConcurrentDownloads'],
-    ...['spec.cri.containerdV2.maxConcurrentDownloads', 'spec.staticInstances.count'],
-    ...['spec.staticInstances.labelSelector', 'spec.cloudInstances.classReference', 'spec.cloudInstances.minPerZone'],
-    ...['spec.cloudInstances.maxPerZone', 'spec.cloudInstances.zones', 'spec.kubelet'],
-  ],
-  StaticClusterConfiguration: ['internalNetworkCIDRs'],
-  StaticInstance: ['spec.address'],
-  YandexClusterConfiguration: [
-    ...['provider.cloudID', 'provider.folderID', 'masterNodeGroup.instanceClass', 'nodeNetworkCIDR'],
-    ...['nodeGroups.*.replicas', 'nodeGroups.*.instanceClass'],
-  ],
-  YandexInstanceClass: ['spec', '!spec.networkType'],
-  kubeadm: [
-    ...[
-      'kubernetesVersion',
-      'network',
-      'serviceSubnet',
-      'dnsDomain',
-      'kubeProxy',
-      'encryption',
-      'nodeFailure',
-      'files',
-    ],
-    ...['extraArgs', 'featureGates', 'endpoint', 'audit', 'etcd'],
-  ],
-  release: ['*'],
-};
-
-/** Props that have been tracked since they were introduced. If an older record lacks one, the cluster does not set it. */
+/** Props that are tracked from the day they exist. A record need not list them: if it lacks one, the cluster does not set it. */
 const ALWAYS_TRACKED: TrackedFields = {
   kubeadm: [
     'anonymousRequests',
@@ -65,9 +26,6 @@ const ALWAYS_TRACKED: TrackedFields = {
   machine: ['containerd', 'labels', 'mastersSchedulable', 'taints'],
 };
 
-/** Fields that are tracked only if a record lists them. Some releases left out secrets without saying so. */
-const NOT_IMPLIED: TrackedFields = { ClusterConfiguration: ['!proxy.httpProxy', '!proxy.httpsProxy'] };
-
 /** The kind of Terraform stacks in a record's digests. */
 export const STACK = 'stack';
 /** The `terraform` block of a stack: its state location and provider versions. */
@@ -80,7 +38,7 @@ export const FILE = 'file';
 export const MACHINE = 'machine';
 /** Security groups and their rules are recorded in full: they hold no secrets, and a reviewer has to see who can reach a cluster. */
 export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./;
-/** The scripts that prepare hypervisors and create machines. Some locks record other files but not these. */
+/** The scripts that prepare hypervisors and create machines. */
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
 /** Whether a record has a Kubernetes object with this key. */
@@ -96,7 +54,7 @@ export function isKubernetesObject({ objects }: { readonly objects: object }, ke
  * @returns Undefined if no list covers it. Strategies from other packages report their own fields.
  */
 export function isTracked(
-  { tracked = OF_VERSION_1 }: Pick<ClusterRecord, 'tracked'>,
+  { tracked = {} }: Pick<ClusterRecord, 'tracked'>,
   object: string,
   property = '',
 ): boolean | undefined {
@@ -105,7 +63,7 @@ export function isTracked(
   const steps = splitPath(property);
   let longest = -1;
   let isIn = false;
-  for (const row of [...rows, ...(ALWAYS_TRACKED[kindOf(object)] ?? []), ...(NOT_IMPLIED[object] ?? [])]) {
+  for (const row of [...rows, ...(ALWAYS_TRACKED[kindOf(object)] ?? [])]) {
     const isOut = row.startsWith('!');
     const wanted = row === '*' ? [] : splitPath(isOut ? row.slice(1) : row);
     if (wanted.length <= longest || !wanted.every((step, i) => (step === '*' ? i < steps.length : step === steps[i])))

@@ -2,6 +2,7 @@ import type { Verdict } from '../compare/field-effects';
 import type { Comparison, Records } from '../compare/platform-rules';
 import { firstResult } from '../compare/platform-rules';
 import { keysOfBoth, nameOf } from '../lock/object-keys';
+import { isUnknown } from '../lock/unknown-parts';
 import type { DraftRow } from '../target';
 import { startObjectRow } from '../target';
 
@@ -25,8 +26,9 @@ function effectOfEntries(comparison: Comparison, host: string): Partial<Verdict>
   const from = comparison.before.machines;
   const to = comparison.after.machines;
   if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
+  // A single digest then only means that the entry is the same on all hosts that have it.
   const mayBeOfOthers = (name: string): boolean =>
-    comparison.before.exactMachines !== true && to[name] !== undefined && entryDigest(to[name], host) === undefined;
+    isUnknown(comparison.before, 'entryHosts') && to[name] !== undefined && entryDigest(to[name], host) === undefined;
   const entries = keysOfBoth(from, to).filter(
     (name) => entryDigest(from[name], host) !== entryDigest(to[name], host) && !mayBeOfOthers(name),
   );

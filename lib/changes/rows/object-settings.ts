@@ -56,7 +56,7 @@ export function listUncomparedFields({ before, after }: Records): readonly Draft
   const rows = [...propertiesByKind].map(([kind, properties]): DraftRow => {
     return { ...startRow('kind', kind), property: [...properties].sort().join(', '), effect: 'not compared' };
   });
-  // Version 1 locks have no stacks. A row for each resource would report changes that nobody made.
+  // If the record tracks no stacks, a row for each resource would report changes that nobody made.
   const hasStacks = Object.keys(after.objects).some((key) => kindOf(key) === STACK);
   if (!hasStacks || isTracked(before, STACK) === true) return rows;
   return [...rows, { target: { type: 'kind', name: STACK }, subject: 'stacks of Terraform', effect: 'not compared' }];

@@ -19,8 +19,8 @@ import type { DraftRow } from '../target';
 import { presence, startObjectRow } from '../target';
 import { addedOrRemovedMachineEffect, editedMachineConfigRow } from './machine-configs';
 
-/** Kinds that earlier releases did not record. */
-const LATER_KINDS = [STACK, SETTINGS, RESOURCE, FILE];
+/** Kinds that a record has only if it lists them as tracked. */
+const OPTIONAL_KINDS = [STACK, SETTINGS, RESOURCE, FILE];
 
 /** Nothing installs an imported balancer configuration, or checks it against its cluster. */
 const IMPORTED_FILE = /^file\/[^/]+\/files\//;
@@ -46,7 +46,7 @@ export function diffObjectContents(comparison: Comparison, reported: readonly Dr
       reportedByKey.set(name, [...(reportedByKey.get(name) ?? []), row]);
   }
   const isRecordedInBoth = (kind: string): boolean =>
-    !LATER_KINDS.includes(kind) || (isTracked(before, kind) === true && isTracked(after, kind) === true);
+    !OPTIONAL_KINDS.includes(kind) || (isTracked(before, kind) === true && isTracked(after, kind) === true);
   const changed = keysOfBoth(before.objects, after.objects).filter(
     (key) => before.objects[key] !== after.objects[key] && isRecordedInBoth(kindOf(key)),
   );

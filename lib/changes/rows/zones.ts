@@ -2,6 +2,7 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import type { Comparison } from '../compare/platform-rules';
 import { hostOfTarget } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
+import { isUnknown } from '../lock/unknown-parts';
 import type { DraftRow, RowStart, Target } from '../target';
 import { startHostRow, targetId } from '../target';
 
@@ -23,8 +24,7 @@ export function diffZones(
   { before, after, platforms }: Comparison,
   reported: readonly DraftRow[],
 ): readonly DraftRow[] {
-  // A lock without a route has no zones for these machines.
-  if (before.route === undefined) return [];
+  if (isUnknown(before, 'zones')) return [];
   const moves = reported.filter(({ property }) => LOCATION_PROPERTIES.includes(property));
   const movedHosts = new Set(moves.map(({ target }) => hostOfTarget(target, platforms)));
   const isLabeled = (host: string): boolean => platforms.some((platform) => platform.labelsZone?.(after, host));

@@ -11,6 +11,13 @@ const app = {
   description: 'the command that runs the program (default: the `app` in cdk8s.yaml)',
 } as const;
 
+const downgrade = {
+  'allow-downgrade': {
+    type: 'boolean',
+    description: 'go on although a newer kvorum has written the lock or changed the cluster; this may undo its work',
+  },
+} as const;
+
 /** The options of the commands that run steps. */
 const runOptions = {
   app,
@@ -34,6 +41,7 @@ const runOptions = {
     description: 'how long to wait for a host or a condition (default: up to 3600); some limits can only be raised',
   },
   timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+  ...downgrade,
 } as const;
 
 const POLICY = 'FILE is an audit policy in YAML or JSON; - reads standard input.';
@@ -328,6 +336,7 @@ export const COMMANDS = {
     options: {
       cluster: { type: 'string', value: 'NAME', description: 'the cluster, if the program has several' },
       ...scriptOptions,
+      ...downgrade,
     },
   },
   restore: {
@@ -385,6 +394,7 @@ export const COMMANDS = {
       'accept-host-keys': runOptions['accept-host-keys'],
       timeout: runOptions.timeout,
       app,
+      ...downgrade,
     },
   },
   diff: {
@@ -441,6 +451,7 @@ export const COMMANDS = {
         value: 'FILE',
         description: 'the journal of the runbook (default: next to its script)',
       },
+      ...downgrade,
       'by-hand': {
         type: 'string',
         value: 'REASON',

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { downgradeConsent } from '../../tools/accept/newer-release';
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeCluster } from '../../tools/apply/cluster-output';
@@ -37,7 +38,8 @@ export async function acceptFromCluster(
       if (!(e instanceof CommandError)) throw e;
       return planWithoutLock(program, seconds, name, folder, err);
     });
-    const run = new ApplyRun(cluster, { ...NO_CHOICES, context: values.context, invocation, synthesize }, out);
+    const options = { ...NO_CHOICES, ...downgradeConsent(values), context: values.context, invocation, synthesize };
+    const run = new ApplyRun(cluster, options, out);
     return await run.perform(async () => {
       await takeRecordFromCluster(run);
       return EXIT.ok;

@@ -1,9 +1,11 @@
 import { relative } from 'node:path';
 
 import { describeChange } from '../../changes/change-report';
-import type { Lock } from '../../changes/lock/lock';
+import { Lock } from '../../changes/lock/lock';
 import { takeOrdinaryChanges } from '../../plan/delivered-changes';
 import { changeLock } from '../../tools/accept/locked-file';
+import type { DowngradeConsent } from '../../tools/accept/newer-release';
+import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import {
   compareWithLock,
@@ -42,10 +44,16 @@ export function acceptOrdinary(
   out: TextSink,
   err: TextSink,
 ): number | Promise<number> {
+  const consent = downgradeConsent(values);
   const program = programOf(values);
   if (program === undefined) {
     const clusters = synthesizedClusters({ output: outputPath(values) }, positionals);
-    return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
+    return acceptIn(
+      [{ path: lockPath(values), clusters, isOfLock: true }],
+      digestOfProgram(outputPath(values)),
+      consent,
+      out,
+    );
   }
   const options = { folder: '.', seconds: parseTimeout(undefined) };
   return planProgram(program, options, err, (apps) => {
@@ -68,14 +76,21 @@ export function acceptOrdinary(
     return acceptIn(
       locked.map((one) => ({ ...one, clusters: one.clusters.filter(isAsked) })),
       digestOfProgram(),
+      consent,
       out,
     );
   });
 }
 
 /** @param program The digest of the program that produced the clusters. */
-function acceptIn(locked: readonly LockedClusters[], program: string | undefined, out: TextSink): number {
+function acceptIn(
+  locked: readonly LockedClusters[],
+  program: string | undefined,
+  consent: DowngradeConsent,
+  out: TextSink,
+): number {
   const paths = [...new Set(locked.map(({ path }) => path))];
+  for (const path of paths) rejectNewerLock(Lock.read(path), path, consent);
   const changed = paths.filter((path) =>
     changeLock(path, (before) => {
       if (before === undefined) throw new CommandError(`there is no ${path}: run \`kvorum accept --adopt\` first`);

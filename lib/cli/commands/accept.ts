@@ -4,6 +4,7 @@ import { groupBy } from '../../core/group-by';
 import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
 import { applyCorrections } from '../../tools/accept/corrections';
 import { changeLock } from '../../tools/accept/locked-file';
+import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import type { ClusterPlaces } from '../../tools/project/output-places';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { UsageError } from '../../tools/system/errors';
@@ -60,7 +61,10 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
       if (outdated.has(place) && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, names, options);
       return acceptChanges(lock, names, options, journals, out);
     };
-    const isChanged = changeLock(path, (lock) => ofLock.reduce(change, lock)!);
+    const isChanged = changeLock(path, (lock) => {
+      rejectNewerLock(lock, path, downgradeConsent(values));
+      return ofLock.reduce(change, lock)!;
+    });
     journals.forEach(archiveJournal);
     out.write(`${path} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
   }

@@ -1,5 +1,7 @@
+import { Lock } from '../../changes/lock/lock';
 import type { TerminalStyle } from '../../core/terminal/style';
 import { styleOf } from '../../core/terminal/style';
+import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
 import { changeCluster } from '../../tools/apply/change-cluster';
@@ -8,7 +10,6 @@ import { idOf, synthesizeAgain, synthesizeCluster } from '../../tools/apply/clus
 import { createOrAdopt, describeCreation } from '../../tools/apply/creation/create-cluster';
 import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
-import { recordNodeFields } from '../../tools/apply/record/node-fields';
 import { describeOpenRows, describeSkippedRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
 import { describePreparations } from '../../tools/apply/review/preparation';
@@ -51,6 +52,7 @@ export async function apply(
   const program = requireProgram(values.app);
   const cluster = await synthesizeCluster(program, seconds, name, err);
   const options: ApplyOptions = {
+    ...downgradeConsent(values),
     yes: values.yes === true,
     adopts: values.adopt === true,
     overwritesEdits: values['overwrite-edits'] === true,
@@ -67,6 +69,7 @@ export async function apply(
   };
   if (!options.skipsManifests) rejectSharedFiles(cluster);
   if (values['dry-run'] === true) {
+    rejectNewerLock(Lock.read(cluster.lockPath), cluster.lockPath, options);
     printableSink(out).write(describeRun(cluster, options, styleOf(out)));
     const doubt = describeCopiedLock(cluster);
     if (doubt !== undefined) err.write(`warning: ${doubt}\n`);
@@ -82,7 +85,6 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const outcome = deployed === undefined ? await createOrAdopt(run, DECKHOUSE_CHECKS) : 'known';
   if (outcome === 'adopted' || outcome === 'edited') await run.synthesize();
   if (outcome !== 'created') await changeCluster(run, DECKHOUSE_CHECKS);
-  await recordNodeFields(run);
   run.journal.remove();
   if (run.hasRecorded) await run.synthesize();
   if (await recordWorkOfPeople(run)) await run.synthesize();

@@ -1,6 +1,8 @@
+import { downgradeConsent } from '../../tools/accept/newer-release';
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
+import { rejectNewerCluster } from '../../tools/apply/review/newer-cluster';
 import { isInCloud } from '../../tools/apply/tasks/cloud-commands';
 import { destroyCluster } from '../../tools/destroy/destroy-cluster';
 import { findHost, rejectOtherMasters } from '../../tools/destroy/hosts';
@@ -48,6 +50,7 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
   const options = {
     ...NO_CHOICES,
+    ...downgradeConsent(values),
     yes: values.yes === true,
     ask: terminalQuestion(),
     invocation: invocationOf(['destroy', ...positionals], values, name),
@@ -55,6 +58,7 @@ export async function destroy({ positionals, values }: Args<'destroy'>, out: Tex
   };
   const run = new ApplyRun(cluster, options, out, 'destroy');
   return run.perform(async () => {
+    rejectNewerCluster(run);
     await destroyCluster(run, destruction, choices);
     return EXIT.ok;
   });

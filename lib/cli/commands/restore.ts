@@ -1,8 +1,10 @@
 import { accessSync, constants, statSync } from 'node:fs';
 
+import { downgradeConsent } from '../../tools/accept/newer-release';
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
 import { synthesizeCluster } from '../../tools/apply/cluster-output';
 import { reportStatus } from '../../tools/apply/health';
+import { rejectNewerCluster } from '../../tools/apply/review/newer-cluster';
 import { runTasks } from '../../tools/apply/tasks/run-tasks';
 import { runbookTask } from '../../tools/apply/tasks/tasks';
 import { adoptionCommands } from '../../tools/kubeconfig/identity';
@@ -39,9 +41,19 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
 
   const invocation = invocationOf(['restore', ...positionals], values, name);
-  const options = { ...NO_CHOICES, context, server, waitSeconds, ask: terminalQuestion(), invocation, synthesize };
+  const options = {
+    ...NO_CHOICES,
+    ...downgradeConsent(values),
+    context,
+    server,
+    waitSeconds,
+    ask: terminalQuestion(),
+    invocation,
+    synthesize,
+  };
   const run = new ApplyRun(await synthesize(), options, out, 'restore');
   return run.perform(async () => {
+    rejectNewerCluster(run);
     await restoreCluster(run, {
       snapshot,
       isForeign: values.foreign === true,

@@ -1,13 +1,14 @@
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
+import { isUnknown } from '../../changes/lock/unknown-parts';
 import type { DraftRow } from '../../changes/target';
 import type { ClusterDescription } from '../../roles/cluster-description';
 
 const PROPERTY = 'anonymousRequests';
 
 /** A record has this field if the API servers limit anonymous requests. The string is stored in locks. */
-export const ANONYMOUS_FIELD = `kubeadm ${PROPERTY}`;
+export const ANONYMOUS_FIELD = `kubeadm ${PROPERTY}` as const;
 
 /** The runbooks that give running API servers the flag. */
 export const SETS_ANONYMOUS_LIMIT: readonly string[] = ['upgrade-kubernetes', 'reconfigure-control-plane'];
@@ -18,12 +19,14 @@ export function withAnonymousLimit(description: ClusterDescription): ClusterDesc
   return { ...description, fields: { ...description.fields, [ANONYMOUS_FIELD]: field } };
 }
 
-/**
- * Whether an upgrade by kvorum 0.3 or earlier may have left out `--authentication-config`. Its locks show only that
- * some runbook has run. Without one, the cluster was created with its version, and has the flag.
- */
-export function mayLackAnonymousLimit({ fields, accepted }: ClusterRecord): boolean {
-  return accepted !== undefined && !Object.hasOwn(fields, ANONYMOUS_FIELD);
+/** Records that the limit stays unknown, because no runbook of this plan sets the flag. */
+export function withUnknownAnonymousLimit(description: ClusterDescription): ClusterDescription {
+  return { ...description, _unknown: [...(description._unknown ?? []), ANONYMOUS_FIELD] };
+}
+
+/** Whether running API servers may lack `--authentication-config`, although their version has the limit. */
+export function mayLackAnonymousLimit(record: ClusterRecord): boolean {
+  return isUnknown(record, ANONYMOUS_FIELD);
 }
 
 /** Assigns the row of `ANONYMOUS_FIELD` to the runbook that sets the flag, or drops it if the cluster has the flag. */

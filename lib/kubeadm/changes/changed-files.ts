@@ -1,6 +1,8 @@
 import { basename } from 'node:path/posix';
 
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import type { UnknownPart } from '../../changes/lock/unknown-parts';
+import { isUnknown } from '../../changes/lock/unknown-parts';
 import { entryDigest } from '../../changes/rows/machine-configs';
 import { digestOf } from '../../core/digest';
 import { propertyPath } from '../../core/errors/format';
@@ -30,7 +32,7 @@ function holdsKeys({ flag = '', path }: ApiServerFile, { props }: ClusterPlan): 
 }
 
 /** The string is stored in locks. */
-function contentKey({ path }: ApiServerFile): string {
+function contentKey({ path }: ApiServerFile): UnknownPart {
   return `kubeadm ${propertyPath('fileContents', path)}`;
 }
 
@@ -53,15 +55,24 @@ export function fileContentFields(
   );
 }
 
+/** The keys of the fields that `fileContentFields` leaves out, because they stay unknown. */
+export function unknownFileContents(plan: ClusterPlan, deployed: ClusterRecord | undefined): readonly UnknownPart[] {
+  if (deployed === undefined) return [];
+  const files = plan.props.files ?? [];
+  return files
+    .filter((file) => !holdsKeys(file, plan) && isUnchangedWithoutField(file, plan, deployed))
+    .map(contentKey);
+}
+
 /**
- * Locks up to 0.3.0 have a file's content only in the digest of its machine config entry. Such a file gets its field with
- * its first change, because a new field asks for the runbook.
+ * A file whose content is unknown is compared by the digest of its machine config entry. It gets its field with its
+ * first change, because a new field asks for the runbook.
  */
 function isUnchangedWithoutField(file: ApiServerFile, { masters }: ClusterPlan, deployed: ClusterRecord): boolean {
-  if (Object.hasOwn(deployed.fields, contentKey(file)) || !isSameEntry(file, deployed)) return false;
+  if (!isUnknown(deployed, contentKey(file)) || !isSameEntry(file, deployed)) return false;
   const { path, content } = file;
   if (typeof content !== 'string') return true;
-  // The entry as those locks have hashed it, in this order.
+  // The digest depends on the order of these keys.
   const entry = { path, mode: componentFileMode(content), overwrite: true, contents: { inline: content } };
   const recorded = masters.flatMap(({ name }) => entryDigest(deployed.machines?.[path], name) ?? []);
   return recorded.length === 0 || recorded.includes(digestOf(JSON.stringify(entry), 8));

@@ -8,7 +8,7 @@ import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import { KUBEADM_PROPS } from '../props/kubeadm-props';
 import { recordedNetwork } from '../props/network/recorded-network';
-import { fileContentFields } from './changed-files';
+import { fileContentFields, unknownFileContents } from './changed-files';
 import { INSTALLER_FIELD } from './machine-config-effects';
 import { nodeFields } from './node-settings';
 
@@ -55,6 +55,7 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
       ...nodeFields(plan),
     },
     _network: recordedNetwork(network),
+    _unknown: unknownFileContents(plan, deployed),
   };
   if (!usesInstaller(plan)) return description;
   return {

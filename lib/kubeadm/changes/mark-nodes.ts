@@ -54,7 +54,7 @@ function renderScript(plan: ClusterPlan, deployed: ClusterRecord | undefined): s
 function renderHost(plan: ClusterPlan, host: PlannedHost, deployed: ClusterRecord | undefined): string {
   const wanted = [...(host.role === 'master' ? [`${MASTER_ROLE}=`] : []), ...wantedMarks(plan, host)];
   const accepted = acceptedMarks(plan, host, deployed) ?? [];
-  // Earlier releases rejected reserved labels, and a Node that has just joined lacks them.
+  // The kubelet may not set reserved labels, so a Node that has just joined lacks them.
   const undelivered = accepted.filter((mark) => !isReservedLabel(mark));
   const lists = [wanted, accepted, undelivered].map((marks) => marks.join(' '));
   return ['add_host', host.name, host.address.ifFixed ?? '', ...lists].map(quoteBashWord).join(' ');

@@ -53,7 +53,7 @@ function settingsOf({ props }: ClusterPlan, { labels = {}, taints = [], zone, ro
   };
 }
 
-/** Empty lists are recorded too. A missing field is unknown: locks up to 0.4.0 have only those of hosts in groups. */
+/** Empty lists are recorded too. Only an unknown value has no field. */
 function markFields(plan: ClusterPlan, host: PlannedHost): readonly Field[] {
   const { labels, taints, isSchedulable } = settingsOf(plan, host);
   return Object.entries({ [LABELS]: labels, [TAINTS]: taints, [SCHEDULABLE]: isSchedulable })

@@ -3,6 +3,7 @@ import { needsRunbook, shrinks } from '../../changes/compare/field-effects';
 import type { PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { LIBVIRT_SCRIPT, MACHINE } from '../../changes/lock/tracked-fields';
+import { isUnknown } from '../../changes/lock/unknown-parts';
 import type { DraftRow } from '../../changes/target';
 
 const CHANGE_MACHINES = needsRunbook('change-machines');
@@ -17,12 +18,15 @@ export const LIBVIRT_RULES = {
         : CHANGE_MACHINES,
     'replaces lost masters': needsRunbook('replace-master'),
   },
-  // The scripts repeat what other rows report, and earlier releases did not record them.
+  // The scripts repeat what other rows report.
   hidesFile: (key, hasOtherRows, records) =>
-    LIBVIRT_SCRIPT.test(key) &&
-    (!Object.hasOwn(records.before.objects, key) || (hasOtherRows && !createsWorkers(key, records))),
+    LIBVIRT_SCRIPT.test(key) && (isNewToRecord(key, records) || (hasOtherRows && !createsWorkers(key, records))),
   delivery,
 } satisfies PlatformRules;
+
+function isNewToRecord(key: string, { before }: Records): boolean {
+  return isUnknown(before, 'libvirtScripts') && !Object.hasOwn(before.objects, key);
+}
 
 /** Whether this is the script that creates a worker whose own row is delivered by the installer, afterwards. */
 function createsWorkers(key: string, records: Records): boolean {

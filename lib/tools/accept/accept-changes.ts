@@ -5,6 +5,7 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { describeChange, describeRunbookConflict, runbooksIn } from '../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { withUnknown } from '../../changes/lock/unknown-parts';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
@@ -93,7 +94,7 @@ export function acceptChanges(
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) {
       // Nothing shows that the nested charts and the Pod network were ever applied.
-      const adopted = adoptedRecord(name, { ...record, unsent: undefined }, context, out);
+      const adopted = adoptedRecord(name, withUnknown({ ...record, unsent: undefined }, ['unsent']), context, out);
       return next.with(
         name,
         context === undefined ? adopted : withRunningState(name, adopted, new Kubectl(context), out),

@@ -4,6 +4,7 @@ import { CHANGES } from '../../changes/codes';
 import { Lock } from '../../changes/lock/lock';
 import { isSame } from '../../changes/lock/lock-text';
 import { KvorumError } from '../../core/errors/error';
+import { isOlderRelease, LIBRARY_VERSION } from '../../core/version';
 
 /** What can be used of a lock file. */
 export interface SalvagedLock {
@@ -28,8 +29,10 @@ export function salvageLock(path: string): SalvagedLock {
   const sides = ['$1', '$2'].map((side) =>
     unlessDamaged(() => Lock.parse(damaged.toString().replace(CONFLICT, side), path)),
   );
-  // Such a lock cannot be written, and whoever tries is told to update.
-  const newer = sides.find((side) => side !== undefined && side._later.length > 0);
+  // Whoever tries to write such a lock is told to update.
+  const newer = sides.find(
+    (side) => side !== undefined && (side._later.length > 0 || isOlderRelease(LIBRARY_VERSION, side._writer ?? '')),
+  );
   if (newer !== undefined) return { lock: newer, damaged };
   let lock = Lock.EMPTY;
   for (const name of new Set(sides.flatMap((side) => side?.clusters ?? []))) {

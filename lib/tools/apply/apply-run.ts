@@ -3,6 +3,9 @@ import { join } from 'node:path';
 import type { Owner } from '../../changes/owner';
 import { ownerOf, readOwner } from '../../changes/owner';
 import { stringAt } from '../../core/schema/fields-at';
+import { salvageLock } from '../accept/damaged-lock';
+import type { DowngradeConsent } from '../accept/newer-release';
+import { rejectNewerLock, rejectNewerRelease } from '../accept/newer-release';
 import { masterAddresses, sshTarget } from '../kubeconfig/api-addresses';
 import { confirmCluster, describeCopiedLock, rejectOtherOwner } from '../project/other-cluster';
 import { CommandError, InterruptedError } from '../system/errors';
@@ -16,6 +19,7 @@ import type { MasterStates } from './access/master-locks';
 import { MasterLocks } from './access/master-locks';
 import type { ClusterOutput } from './cluster-output';
 import { Journal } from './journal';
+import { APPLIED_SECRET, AppliedSecret } from './record/applied-record';
 import { RunLog } from './run-log';
 import { prepareStepEnvironment } from './step-environment';
 import type { FirstDeliveries, Selection } from './tasks/select-tasks';
@@ -26,7 +30,7 @@ import { StepCounter } from './tasks/step-counter';
 const DEFAULT_WAIT_SECONDS = 3600;
 
 /** The choices of the operator. */
-export interface ApplyOptions {
+export interface ApplyOptions extends DowngradeConsent {
   /** Whether to start without asking. */
   readonly yes: boolean;
   /** Whether to record a running cluster that is not in the lock, without asking. */
@@ -55,6 +59,7 @@ export interface ApplyOptions {
 /** The options of a command that has none of `kvorum apply`'s flags. */
 export const NO_CHOICES: Omit<ApplyOptions, 'invocation' | 'synthesize'> = {
   yes: false,
+  allowsDowngrade: false,
   adopts: false,
   overwritesEdits: false,
   skipsManifests: false,
@@ -138,6 +143,18 @@ export class ApplyRun {
     return this.locks.hold(addresses, asksForKeys && this.options.ask !== undefined);
   }
 
+  /**
+   * Reads the cluster's own record.
+   *
+   * @returns Undefined if the user may not read it.
+   * @throws CommandError if the cluster is unreachable, or a newer release has stored the record.
+   */
+  public readSecret(): AppliedSecret | undefined {
+    const secret = AppliedSecret.read(this.kubectl);
+    rejectNewerRelease(APPLIED_SECRET, secret?.release, this.options);
+    return secret;
+  }
+
   /** Asks a question on the terminal. Without one the answer is no. */
   public agrees(question: string): boolean {
     return this.options.ask?.(question, 'no', ['yes', 'no']) === 'yes';
@@ -161,6 +178,7 @@ export class ApplyRun {
     const restoreEnvironment = prepareStepEnvironment(invocation.runPrefix, waitSeconds, this.log.style);
     try {
       this.log.note(`\n--- ${new Date().toISOString()} kvorum ${this.command} ${this.cluster.name}\n`);
+      rejectNewerLock(salvageLock(this.cluster.lockPath).lock, this.cluster.lockPath, this.options);
       const doubt = describeCopiedLock(this.cluster);
       if (doubt !== undefined) confirmCluster(doubt, ownerOf(this.cluster.deployed!), this.log);
       await this.api.avoidOtherAddresses();

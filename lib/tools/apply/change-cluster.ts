@@ -6,7 +6,6 @@ import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
 import { reportStatus, withStatusTask } from './health';
-import { AppliedSecret } from './record/applied-record';
 import { isNewlyTracked } from './record/newly-tracked';
 import {
   recordFirstDeliveries,
@@ -15,6 +14,7 @@ import {
   recordRows,
   storeInCluster,
 } from './record/record-changes';
+import { recordRelease } from './record/record-release';
 import { isWithheldIn } from './review/first-deliveries';
 import type { PlatformChecks } from './review/platform-review';
 import { reviewChange } from './review/review-change';
@@ -33,14 +33,14 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Promise<void> {
   const { options, journal } = run;
-  const { planned, preparations, repeated, isRecordBehind, platform, survey } = await reviewChange(run, checks);
+  const { planned, preparations, repeated, isRecordBehind, secret, platform, survey } = await reviewChange(run, checks);
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
     run.steps.expect(withStatusTask(run.cluster, allTasks(planned)));
     // Masters whose addresses are unknown are not locked, so a colleague may have applied during the prompt.
     // An API that is down, as with an expired CA, is asked by the review that follows the preparations.
-    if (!options.yes && run.api.isConnected) rejectStaleLock(run, AppliedSecret.read(run.kubectl)?.applied);
+    if (!options.yes && run.api.isConnected) rejectStaleLock(run, run.readSecret()?.applied);
     await run.locks.mark('created');
   }
   if (preparations !== undefined) {
@@ -55,12 +55,12 @@ export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Prom
   }
   const taken = new Set([...keysOf(allTasks(planned)), ...run.firstDeliveries.matching]);
   survey?.takeOver(taken, (origins) => recordOrigins(run, origins));
+  if (repeated.length === 0 && isRecordBehind) await recordIdentity(run);
+  // Without an answer of the API, the lock may be stale.
+  const isNewRelease = run.api.isConnected && recordRelease(run, secret);
   // Once the cluster has the lock's record, only the journal knows that it has lost something.
   if (repeated.length > 0) journal.set('todo', ...repeated);
-  else if (isRecordBehind) {
-    await recordIdentity(run);
-    await storeInCluster(run);
-  }
+  else if (isRecordBehind || isNewRelease) await storeInCluster(run);
   if (runbook !== undefined) {
     await runTasks(run, [...first, runbook.task]);
     await run.api.checkConnection();

@@ -15,8 +15,8 @@ import type { ClusterObject, Kubectl } from '../system/kubectl';
 import { Progress } from '../system/progress';
 
 /**
- * A live node group whose selector the lock lacks, and whose manifest Deckhouse therefore rejects. Releases up to 0.3.0
- * dropped a selector with the group's last StaticInstance.
+ * A live node group whose selector the lock lacks, and whose manifest Deckhouse therefore rejects. A selector stays
+ * in the cluster after the group's last StaticInstance has left the program.
  */
 export interface LiveSelector {
   readonly group: string;

@@ -193,7 +193,7 @@ function isForDefaultLock(cluster: SynthesizedCluster): boolean {
 }
 
 /** A damaged record must not stop the synth that replaces it. */
-function unlessDamaged<T>(read: () => T): T | undefined {
+export function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (e) {

@@ -17,6 +17,8 @@ export interface UsableOutput extends SynthesizedCluster {
   readonly doubt?: string | undefined;
   /** The identity in its lock, if that is known. */
   readonly identity?: string | undefined;
+  /** The path of its lock, if that is known. */
+  readonly lockPath?: string;
 }
 
 /**
@@ -28,7 +30,7 @@ export function checkOutput(output: SynthesizedCluster, meant: LockedCluster): U
   const { lockPath, deployed, wanted } = meant;
   const [actual, expected] = [readOwner(output.folder), ownerOf(deployed ?? wanted)];
   if (!contradicts(actual, expected))
-    return { ...output, identity: expected.identity, doubt: describeCopiedLock(meant) };
+    return { ...output, lockPath, identity: expected.identity, doubt: describeCopiedLock(meant) };
   throw new CommandError(
     `${output.folder} was written for another cluster: it has ${describeOwner(actual)}, but ` +
       `${deployed === undefined ? 'the program' : lockPath} has ${describeOwner(expected)}. ` +
@@ -85,8 +87,8 @@ export function lockFiles(folder = '.'): readonly string[] {
     .sort();
 }
 
-/** A merge conflict in the lock must not stop a repair. */
-function readLock(file: string): Lock | undefined {
+/** Undefined if it cannot be read, because a merge conflict in the lock must not stop a repair. */
+export function readLock(file: string): Lock | undefined {
   try {
     return Lock.read(file);
   } catch (e) {

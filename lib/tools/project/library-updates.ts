@@ -2,17 +2,15 @@ import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isSame } from '../../changes/lock/lock-text';
+import { isUnknown } from '../../changes/lock/unknown-parts';
 import { isUnchangedSinceCommitOf } from './program-digest';
-
-/** Format 1 locks do not name their writer. Only this release wrote them. */
-const WRITER_OF_FORMAT_1 = '0.1.0';
 
 /**
  * The library update since the lock was written, `kvorum 0.1.0 -> 0.2.0`, or undefined. A newer library may write
  * different output for the same program.
  */
-export function updateOf({ library: from = WRITER_OF_FORMAT_1 }: ClusterRecord, to: ClusterRecord): string | undefined {
-  return to.library === undefined || from === to.library ? undefined : `kvorum ${from} -> ${to.library}`;
+export function updateOf({ library: from }: ClusterRecord, { library: to }: ClusterRecord): string | undefined {
+  return from === undefined || to === undefined || from === to ? undefined : `kvorum ${from} -> ${to}`;
 }
 
 /**
@@ -27,8 +25,8 @@ export function isProgramOfLock(
   program: string | undefined,
 ): boolean {
   if (program === undefined) return false;
-  if (deployed.library !== undefined) return deployed.program === program;
-  // Format 1 has no program digest, so the lock's commit is used instead. An update changes no tracked field and no
+  if (!isUnknown(deployed, 'program')) return deployed.program === program;
+  // The lock's commit takes the place of the digest. An update changes no tracked field and no
   // host. A row for one of those means that the commit also had changes that were never accepted.
   const isOnlyOutput = changes.every(
     ({ effect, property, before, after }) =>

@@ -45,7 +45,7 @@ export function keyDigests(
 /**
  * Wraps a running cluster's secrets so that a key is rejected if it differs from the cluster's.
  *
- * @param known The digests in the lock; undefined for a lock from an earlier release.
+ * @param known The digests in the lock; undefined if it has none yet.
  * @param keyNumber The number of the result's `encryptionKey`.
  */
 export function requireKnownKeys(

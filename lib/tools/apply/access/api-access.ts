@@ -78,11 +78,13 @@ export class ApiAccess {
     return this.connection !== undefined;
   }
 
-  /** Chooses a kubeconfig for commands that only read, without contacting anything. */
-  public choose(): void {
-    if (this.connection !== undefined) return;
+  /** Chooses a kubeconfig for commands that only read, without contacting anything. Returns whether there is one. */
+  public choose(): boolean {
+    if (this.connection !== undefined) return true;
+    const hasFile = existsSync(this.files.kubeconfig);
     if (this.context !== undefined) this.use(this.given, this.context);
-    else if (!this.isChosenByOperator && existsSync(this.files.kubeconfig)) this.use(this.files.kubeconfig);
+    else if (!this.isChosenByOperator && hasFile) this.use(this.files.kubeconfig);
+    return hasFile || this.isChosenByOperator;
   }
 
   /**

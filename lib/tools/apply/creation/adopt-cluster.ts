@@ -1,5 +1,6 @@
 import type { ClusterRecord } from '../../../changes/lock/cluster-record';
 import { withOrigins } from '../../../changes/lock/object-origins';
+import { withUnknown } from '../../../changes/lock/unknown-parts';
 import { withoutManifests } from '../../../plan/delivered-changes';
 import { adoptedRecord } from '../../accept/adopted-record';
 import { assumedFacts } from '../../accept/cluster-facts';
@@ -7,7 +8,6 @@ import { withRunningState } from '../../accept/running-state';
 import { placeObjects } from '../../drift/object-namespaces';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
-import { AppliedSecret } from '../record/applied-record';
 import { recordCluster, recordOfProgram } from '../record/record-changes';
 import { objectsOf } from '../tasks/manifest-objects';
 import { tasksOf } from '../tasks/tasks';
@@ -45,7 +45,8 @@ export async function adopt(run: ApplyRun, why: string, alternative?: string): P
   const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   const record = withLiveOrigins(run, withRunningState(name, withFacts, run.kubectl, log));
   // Nothing shows that the manifests or the Pod network were ever applied.
-  await recordCluster(run, { ...(withoutManifests(record) ?? record), network: undefined, unsent: undefined });
+  const adopted = { ...(withoutManifests(record) ?? record), network: undefined, unsent: undefined };
+  await recordCluster(run, withUnknown(adopted, ['unsent']));
   run.journal.remove();
   // The record has the stacks of the program, including the machines of the hosts that are missing.
   if (Object.keys(record.hosts).length < Object.keys(wanted.hosts).length) {
@@ -55,8 +56,9 @@ export async function adopt(run: ApplyRun, why: string, alternative?: string): P
 }
 
 /** The adopted record has no objects, so the next apply would not look for those that the cluster has already. */
-function withLiveOrigins({ cluster, kubectl, log }: ApplyRun, record: ClusterRecord): ClusterRecord {
-  const remembered = withOrigins(record, AppliedSecret.read(kubectl)?.applied?.record);
+function withLiveOrigins(run: ApplyRun, record: ClusterRecord): ClusterRecord {
+  const { cluster, kubectl, log } = run;
+  const remembered = withOrigins(record, run.readSecret()?.applied?.record);
   const { namespaces, chosen, warnings } = placeObjects(objectsOf(tasksOf(cluster)), remembered, kubectl);
   log.write(warnings);
   const found = Object.entries(namespaces).filter(([key]) => !chosen.has(key));

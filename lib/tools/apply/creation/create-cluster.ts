@@ -12,7 +12,7 @@ import type { ClusterOutput } from '../cluster-output';
 import { withStatusTask } from '../health';
 import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, problemOf, providesHosts, stopOnProblems } from '../preflight';
-import { AppliedSecret, describeApplied } from '../record/applied-record';
+import { describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
 import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
 import type { PlatformChecks } from '../review/platform-review';
@@ -191,8 +191,8 @@ function reviewLiveObjects(run: ApplyRun, platform: PlatformChecks, { began, edi
 }
 
 /** A colleague may have finished the creation that this checkout began, and changed the cluster since. */
-function rejectFinished({ kubectl }: ApplyRun): void {
-  const applied = AppliedSecret.read(kubectl)?.applied;
+function rejectFinished(run: ApplyRun): void {
+  const applied = run.readSecret()?.applied;
   if (applied !== undefined)
     throw new ClusterExists(`another run has finished it: it is at ${describeApplied(applied)}`);
 }

@@ -9,6 +9,7 @@ import { POD_NETWORK } from '../../../changes/rows/pod-network';
 import type { Row } from '../../../changes/target';
 import { compareClusters } from '../../../plan/compare-clusters';
 import { takeChanges } from '../../../plan/delivered-changes';
+import { rejectNewerRelease } from '../../accept/newer-release';
 import { isNodeOf } from '../../accept/running-state';
 import { cloudPrefix } from '../../kubeconfig/api-addresses';
 import { writeOutput } from '../../system/files';
@@ -59,6 +60,7 @@ export class CreationRecord {
     if (withData.length === 0 && !journal.isDone(creator.id)) return;
     this.began =
       (await locks.creationRecords()).map(unpackRecord).find(Boolean) ?? readCreationRecord(dirname(this.file));
+    rejectNewerRelease('the record of the unfinished creation', this.began?.library, this.run.options);
     // The step repeats a `kubeadm init` that has failed, with the new settings but the old etcd data.
     const startsAgain = !creator.isManual && withData.length > 0 && withData.every((state) => state.hasFailedInit);
     // The step would install a second Pod network next to the first.

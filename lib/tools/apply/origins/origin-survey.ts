@@ -42,7 +42,7 @@ export class OriginSurvey {
       .map(({ kind, ...metadata }) => ({ kind, metadata }));
     this.placement = placeObjects([...manifests, ...removed], record, run.kubectl);
     this.preexisting = new Set(record.preexisting);
-    // The lock does not know who has created what an earlier release or GitOps has delivered.
+    // The lock does not know who has created an object whose first delivery it has not seen.
     for (const [key, live] of this.read(removed)) {
       if (live && (this.placement.chosen.has(key) || hasOtherCreator(live))) this.preexisting.add(this.liveKey(key));
     }

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import type { ClusterRecord, Revision } from '../../../changes/lock/cluster-record';
 import { Lock } from '../../../changes/lock/lock';
 import { stringAt } from '../../../core/schema/fields-at';
+import { LIBRARY_VERSION } from '../../../core/version';
 import { CommandError } from '../../system/errors';
 import type { ClusterObject, Kubectl } from '../../system/kubectl';
 
@@ -43,6 +44,8 @@ export class AppliedSecret {
   public readonly applied: AppliedRecord | undefined;
   /** The ID of the step that has begun to update the hosts, and has not finished. */
   public readonly unfinishedStep: string | undefined;
+  /** The release that stored the record. It has its own key, because an older one may be unable to read the rest. */
+  public readonly release: string | undefined;
 
   private constructor(
     private readonly kubectl: Kubectl,
@@ -50,6 +53,7 @@ export class AppliedSecret {
   ) {
     this.applied = secret && parseSecret(secret);
     this.unfinishedStep = valueOf(secret, UNFINISHED_STEP) || undefined;
+    this.release = valueOf(secret, 'release') || undefined;
   }
 
   /**
@@ -71,6 +75,7 @@ export class AppliedSecret {
     this.update({
       revision: encode(String(revision.number)),
       ids: encode(revision.ids.join(' ')),
+      release: encode(LIBRARY_VERSION),
       time: encode(time),
       commit: commit && encode(commit),
       'secret-objects': keys,

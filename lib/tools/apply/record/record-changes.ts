@@ -5,6 +5,7 @@ import { isSame } from '../../../changes/lock/lock-text';
 import type { ObjectOrigins } from '../../../changes/lock/object-origins';
 import { withOrigins } from '../../../changes/lock/object-origins';
 import { descendsFrom, digestOfCluster, nextRevision } from '../../../changes/lock/revision';
+import { withKnown } from '../../../changes/lock/unknown-parts';
 import type { Row } from '../../../changes/target';
 import { takeChanges } from '../../../plan/delivered-changes';
 import { withMissedUpdates } from '../../../plan/missed-updates';
@@ -18,7 +19,8 @@ import { undeliveredKeys } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
 import type { Task } from '../tasks/tasks';
-import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
+import type { AppliedSecret } from './applied-record';
+import { APPLIED_SECRET, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
 export function recordOfProgram({ wanted, folder, output }: ClusterOutput): ClusterRecord {
@@ -90,21 +92,23 @@ export async function recordFirstDeliveries(run: ApplyRun, delivered: ReadonlySe
   };
   const count = [...undeliveredKeys(run.cluster)].filter((key) => delivered.has(key)).length;
   if (count === 0) return;
-  reviseRecord(run, (record) => ({ network: wanted.network, ...record, ...waiting }));
+  reviseRecord(run, (record) => withKnown({ network: wanted.network, ...record, ...waiting }, ['unsent', 'imported']));
   run.log.write(`Recorded the first delivery of ${count} ${count === 1 ? 'object' : 'objects'}.\n`);
   await storeInCluster(run);
 }
 
 /** Gives a record the identity of the connected cluster, and a revision that continues the cluster's history. */
-async function identify({ api, cluster, kubectl }: ApplyRun, record: ClusterRecord): Promise<ClusterRecord> {
+async function identify(run: ApplyRun, record: ClusterRecord): Promise<ClusterRecord> {
+  const { api, cluster } = run;
   const { identity } = await api.connect(cluster.deployed === undefined);
   if (identity === undefined) return record;
-  const applied = AppliedSecret.read(kubectl)?.applied;
+  const applied = run.readSecret()?.applied;
   const isApplied = applied?.record !== undefined && digestOfCluster(applied.record) === digestOfCluster(record);
   return { ...record, identity, revision: isApplied ? applied.revision : nextRevision(record, applied?.revision) };
 }
 
-function entryIn(
+/** A cluster's record with the hosts' new names, and its name in the lock. */
+export function entryIn(
   lock: Lock,
   { name, lockPath, wanted }: ClusterOutput,
 ): { readonly formerly: string; readonly deployed: ClusterRecord } {
@@ -145,13 +149,13 @@ export async function recordHostUpdate(run: ApplyRun, task: Task, state: 'todo' 
 }
 
 /** A failure is only a warning. */
-async function updateSecret({ api, kubectl, log }: ApplyRun, update: (secret: AppliedSecret) => void): Promise<void> {
+async function updateSecret(run: ApplyRun, update: (secret: AppliedSecret) => void): Promise<void> {
   const [problem] = await problemOf(async () => {
-    await api.connect();
-    const secret = AppliedSecret.read(kubectl);
+    await run.api.connect();
+    const secret = run.readSecret();
     if (secret !== undefined) update(secret);
   });
-  if (problem !== undefined) log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);
+  if (problem !== undefined) run.log.write(`warning: ${APPLIED_SECRET} was not updated: ${problem}\n`);
 }
 
 /**

@@ -10,7 +10,7 @@ import { changeLock } from '../../accept/locked-file';
 import { CommandError } from '../../system/errors';
 import { section } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
-import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record';
+import { APPLIED_SECRET, describeApplied } from './applied-record';
 
 /**
  * Replaces a cluster's entry in the lock with the record of its last apply, unless the lock includes that apply.
@@ -20,7 +20,7 @@ import { APPLIED_SECRET, AppliedSecret, describeApplied } from './applied-record
 export async function takeRecordFromCluster(run: ApplyRun): Promise<void> {
   const { name, lockPath, deployed, wanted } = run.cluster;
   await run.api.connect();
-  const secret = AppliedSecret.read(run.kubectl);
+  const secret = run.readSecret();
   if (secret === undefined) throw new CommandError(`you may not read ${APPLIED_SECRET}: use another --context`);
   const { applied } = secret;
   const { damaged } = salvageLock(lockPath);

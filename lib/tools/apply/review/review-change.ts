@@ -9,7 +9,8 @@ import { assumeOrigins, undeliveredKeys } from '../cluster-output';
 import { healthProblems, isRisky } from '../health';
 import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
-import { APPLIED_SECRET, AppliedSecret } from '../record/applied-record';
+import type { AppliedSecret } from '../record/applied-record';
+import { APPLIED_SECRET } from '../record/applied-record';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
@@ -39,6 +40,8 @@ export interface ReviewedChange {
   readonly repeated: readonly string[];
   /** Whether the cluster's record is older than the lock, or the lock has no identity yet. */
   readonly isRecordBehind: boolean;
+  /** Undefined if the API does not answer, or the user may not read it. */
+  readonly secret?: AppliedSecret | undefined;
   /** Undefined if the API does not answer. */
   readonly platform?: PlatformReview;
   /** Undefined if the API does not answer. */
@@ -88,7 +91,7 @@ async function reviewWithCluster(
   problems: readonly string[],
 ): Promise<ReviewedChange> {
   const { log, selection } = run;
-  const secret = AppliedSecret.read(run.kubectl);
+  const secret = run.readSecret();
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
 
@@ -158,7 +161,7 @@ async function reviewWithCluster(
   const { identity, revision } = cluster.deployed!;
   const isRecordBehind =
     identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, repeated, isRecordBehind, platform, survey };
+  return { planned, repeated, isRecordBehind, secret, platform, survey };
 }
 
 /** @param problems Those that the checks of the plan have found, if they have run. */
