@@ -1,25 +1,22 @@
-// Records what the programs of a release write, so that later versions are held to it:
+// Records a release in test/released/COMMIT, as docs/contributing/compatibility.md describes:
 //   node scripts/add-release.mjs COMMIT [BUILT_CHECKOUT]
-// Builds the commit in a temporary folder, unless a built checkout of it is given, and writes test/released/COMMIT: the release's
-// programs (examples, pages, `kvorum init`, test/released/options), their output, the flags of their scripts, their locks, and other
-// files that users store. Programs that were added to programs/own by hand stay, and are run too.
+// Builds the commit in a temporary folder, unless a built checkout of it is given. Removes the programs that other releases
+// have from their user docs.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, join, resolve } from 'node:path';
 
-import { exportedNames } from './exported-names.mjs';
-
-const root = resolve(fileURLToPath(import.meta.url), '../..');
+const root = resolve(import.meta.dirname, '..');
 const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
-const { folderOf } = require('../test/released/releases.ts');
-const { recordScripts } = require('../test/released/scripts.ts');
-const { filesOf, listReleases, storeRelease, unpack } = require('../test/released/store.ts');
-const { writtenOf } = require('../test/released/written.ts');
-const { textsBelow } = require('../test/support/folders.ts');
+const { listAddresses } = require('../test/released/addresses.ts');
+const { releasedPath } = require('../test/released/releases.ts');
+
+/** The files of a project that its program may import or read. */
+const SOURCES = ['*.ts', '{audit-policy.yaml,files/**,manifests/**,scripts/**}'];
 
 const run = (cwd, command, ...args) => execFileSync(command, args, { cwd, stdio: ['ignore', 'inherit', 'inherit'] });
 const [given, built] = process.argv.slice(2);
@@ -27,104 +24,98 @@ if (given === undefined) {
   console.error('usage: node scripts/add-release.mjs COMMIT [BUILT_CHECKOUT]');
   process.exit(2);
 }
-const commit = execFileSync('git', ['rev-parse', '--short=7', '--verify', `${given}^{commit}`], {
-  cwd: root,
-  encoding: 'utf8',
-}).trim();
+const commit = execFileSync('git', ['rev-parse', '--verify', `${given}^{commit}`], { cwd: root, encoding: 'utf8' });
+const release = commit.slice(0, 7);
 const scratch = mkdtempSync(join(tmpdir(), 'kvorum-release-'));
-const folder = join(scratch, 'record');
-try {
-  const released = built === undefined ? buildRelease() : resolve(built);
-  const command = join(released, 'build/cli/main.js');
-  const hasLocks = ['lib/operations/changes', 'lib/changes'].some((path) => existsSync(join(released, path)));
+process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
+const released = built === undefined ? buildRelease() : resolve(built);
+const command = join(released, 'build/cli/main.js');
 
-  // Inside of the package, its programs import it by its name.
-  const programs = join(released, 'programs');
-  rmSync(programs, { recursive: true, force: true });
-  takePrograms(released, programs);
-  if (hasLocks) initPrograms(command, join(programs, 'init'));
-  nameExports(released, join(programs, 'exports'));
-  const options = join(released, 'test/released/options');
-  if (existsSync(options)) cpSync(options, join(programs, 'own'), { recursive: true });
-  if (listReleases().includes(commit)) unpack(filesOf(commit, 'programs/own'), join(programs, 'own'));
+// The programs find the release and its dependencies in the folders above them.
+const record = join(scratch, 'project/record');
+mkdirSync(join(scratch, 'project/node_modules'), { recursive: true });
+symlinkSync(released, join(scratch, 'project/node_modules/kvorum'));
+symlinkSync(join(released, 'node_modules'), join(scratch, 'node_modules'));
 
-  const results = join(scratch, 'outcomes.json');
-  run(root, process.execPath, 'scripts/run-programs.cjs', programs, results);
-  const outcomes = JSON.parse(readFileSync(results, 'utf8'));
-  cpSync(programs, join(folder, 'programs'), { recursive: true });
-  for (const [program, outcome] of Object.entries(outcomes)) {
-    unpack(Object.fromEntries(writtenOf(outcome)), join(folder, 'written', folderOf(program)));
-  }
-  write(join(folder, 'scripts/runs.json'), `${JSON.stringify(recordScripts(outcomes), undefined, 2)}\n`);
-  run(root, process.execPath, 'scripts/record-stored.cjs', released, join(folder, 'stored'));
-  if (hasLocks)
-    run(root, process.execPath, 'scripts/run-with-locks.cjs', 'adopt', programs, join(folder, 'locks'), command);
-  storeRelease(commit, textsBelow(folder));
-} finally {
-  rmSync(scratch, { recursive: true, force: true });
-}
+copyPages();
+for (const name of readdirSync(join(released, 'examples')))
+  copyProject(join(released, 'examples', name), `examples/${name}`);
+copyInitPrograms();
+copyImportPrograms();
+cpSync(join(released, 'test/released/options'), join(record, 'programs/own'), { recursive: true });
+run(root, process.execPath, 'scripts/run-with-locks.cjs', 'adopt', record, command);
+recordAddresses();
+run(root, process.execPath, 'scripts/record-stored.cjs', released, join(record, 'stored'));
+
+const obsolete = [release, '*/{programs,locks}/!(own)', '*/upgrades', '*/plans.json'];
+for (const path of globSync(obsolete, { cwd: releasedPath() }))
+  rmSync(releasedPath(path), { recursive: true, force: true });
+cpSync(record, releasedPath(release), { recursive: true });
 
 function buildRelease() {
   const archive = join(scratch, 'release.tar');
-  const released = join(scratch, 'kvorum');
-  mkdirSync(released);
-  run(root, 'git', 'archive', '--output', archive, commit);
-  run(released, 'tar', '--extract', '--file', archive);
-  run(released, 'npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund');
-  run(released, 'npm', 'run', 'build', '--silent');
-  return released;
+  const folder = join(scratch, 'kvorum');
+  mkdirSync(folder);
+  run(root, 'git', 'archive', '--output', archive, release);
+  run(folder, 'tar', '--extract', '--file', archive);
+  run(folder, 'npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund');
+  run(folder, 'npm', 'run', 'build', '--silent');
+  return folder;
 }
 
-/** The programs that `kvorum init` writes, for each distribution and infrastructure that it offers together. */
-function initPrograms(command, to) {
-  const help = execFileSync(process.execPath, [command, 'init', '--help'], { encoding: 'utf8' });
-  const choices = (option) => new RegExp(`--${option} .*: (.*)`).exec(help)[1].split(', ');
-  for (const distribution of choices('distribution')) {
-    for (const infrastructure of choices('infrastructure')) {
-      const name = `${distribution}-${infrastructure}`;
-      const options = ['--yes', '--distribution', distribution, '--infrastructure', infrastructure];
-      if (spawnSync(process.execPath, [command, 'init', join(scratch, name), ...options]).status !== 0) continue;
-      for (const file of readdirSync(join(scratch, name)).filter((one) => /(?<!\.test)\.ts$/.test(one))) {
-        cpSync(join(scratch, name, file), join(to, name, file));
-      }
-    }
-  }
-}
-
-/** The examples of a release, and the programs of its pages: blocks of TypeScript that import something. */
-function takePrograms(released, to) {
-  const pages = readdirSync(join(released, 'docs'), { recursive: true, encoding: 'utf8' })
-    .filter((page) => page.endsWith('.md') && !/^(?:api|ru)\//.test(page))
-    .map((page) => `docs/${page}`);
-  for (const page of ['README.md', ...pages]) {
+/** Copies each TypeScript block that imports something. The Russian pages have the same programs. */
+function copyPages() {
+  const exclude = ['docs/{api,contributing,ru}/**'];
+  for (const page of globSync(['README.md', 'docs/**/*.md'], { cwd: released, exclude })) {
     const blocks = readFileSync(join(released, page), 'utf8').matchAll(/^```ts\n(.*?)^```$/gms);
     [...blocks].forEach(([, text], i) => {
-      if (/^import /m.test(text)) write(join(to, 'pages', `${basename(page, '.md')}-${i + 1}.ts`), text);
+      if (!/^import /m.test(text)) return;
+      const path = join(record, 'programs', page.replace(/\.md$/, `-${i + 1}.ts`));
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text);
     });
   }
-  const examples = readdirSync(join(released, 'examples'), { recursive: true, encoding: 'utf8' });
-  for (const file of examples.filter((name) => /^[^/]+\/[^/]+(?<!\.test)\.ts$/.test(name))) {
-    write(join(to, 'examples', file), readFileSync(join(released, 'examples', file), 'utf8'));
+}
+
+function copyProject(folder, name) {
+  for (const file of globSync(SOURCES, { cwd: folder, exclude: ['*.test.ts'] })) {
+    if (statSync(join(folder, file)).isFile()) cpSync(join(folder, file), join(record, 'programs', name, file));
   }
 }
 
-/** For each subpath a program that takes everything that it exports, types too, and says what is missing. */
-function nameExports(released, to) {
-  const { exports } = JSON.parse(readFileSync(join(released, 'package.json'), 'utf8'));
-  for (const [subpath, target] of Object.entries(exports).filter(([, { types }]) => types !== undefined)) {
-    const name = subpath.replace('.', 'kvorum');
-    const values = Object.keys(require(join(released, target.default))).sort();
-    const lines = [
-      `import * as exported from '${name}';`,
-      `export type { ${exportedNames(join(released, target.types)).join(', ')} } from '${name}';`,
-      '',
-      `console.log(${JSON.stringify(values)}.filter((name) => !(name in exported)));`,
-    ];
-    write(join(to, `${basename(name)}.ts`), `${lines.join('\n')}\n`);
+/** Runs `kvorum init` for each distribution and infrastructure that it offers together, and for Flatcar. */
+function copyInitPrograms() {
+  const help = execFileSync(process.execPath, [command, 'init', '--help'], { encoding: 'utf8' });
+  const choices = (option) => new RegExp(`--${option} .*: (.*)`).exec(help)[1].split(', ');
+  const pairs = choices('distribution').flatMap((first) => choices('infrastructure').map((second) => [first, second]));
+  for (const choice of [...pairs, ['kubeadm', 'libvirt', 'flatcar']]) {
+    const name = `init/${choice.join('-')}`;
+    const options = choice.flatMap((value, i) => [['--distribution', '--infrastructure', '--os'][i], value]);
+    const { status, stderr } = spawnSync(process.execPath, [command, 'init', join(scratch, name), '--yes', ...options]);
+    if (status === 0) copyProject(join(scratch, name), name);
+    else console.error(`${name} is not recorded: ${stderr}`);
   }
 }
 
-function write(path, text) {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, text);
+/** Runs `kvorum import` for each sample of an existing cluster, and keeps the lock that it writes. */
+function copyImportPrograms() {
+  const samples = join(released, 'test/existing/teams');
+  const masters = [0, 1, 2].flatMap((i) => ['--master', `master-${i}=10.0.0.1${i}`]);
+  for (const sample of readdirSync(samples)) {
+    const name = `import/${sample}`;
+    execFileSync(process.execPath, [command, 'import', join(samples, sample), '--into', name, ...masters], {
+      cwd: scratch,
+    });
+    copyProject(join(scratch, name), name);
+    cpSync(join(scratch, name, 'kvorum.lock.json'), join(record, 'locks', name, 'app-1.lock.json'));
+  }
+}
+
+function recordAddresses() {
+  const results = join(record, 'results.json');
+  const addresses = Object.entries(JSON.parse(readFileSync(results, 'utf8')))
+    .map(([program, { stacks }]) => [program, listAddresses(stacks)])
+    .filter(([, list]) => list.length > 0);
+  writeFileSync(join(record, 'addresses.json'), `${JSON.stringify(Object.fromEntries(addresses), undefined, 2)}\n`);
+  rmSync(results);
 }

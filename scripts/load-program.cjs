@@ -1,11 +1,10 @@
 // Runs the programs of a release in this process, as their users would. They import the package that contains their folder.
 require('./run-typescript.cjs');
 const { generateKeyPairSync } = require('node:crypto');
-const { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } = require('node:fs');
+const { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } = require('node:fs');
 const Module = require('node:module');
 const { tmpdir } = require('node:os');
 const { dirname, join } = require('node:path');
-const { format } = require('node:util');
 
 const FOLDERS = { outdir: 'dist', kvorumOutdir: 'kvorum.out', terraformOutdir: 'cdktf.out' };
 
@@ -29,7 +28,7 @@ Module._load = (name, parent, ...rest) => {
   // TypeScript programs import each other by the names of their compiled files.
   const isSource = name.startsWith('./') && parent?.filename?.endsWith('.ts');
   const exported = load(isSource ? name.replace(/\.js$/, '.ts') : name, parent, ...rest);
-  if (createApp === undefined || !['kvorum', 'kvorum/app'].includes(name)) return exported;
+  if (createApp === undefined || name !== 'kvorum') return exported;
   const { ClusterApp } = exported;
   const replaced = new Proxy(ClusterApp, {
     construct: (_, [props]) => createApp(ClusterApp, { ...FOLDERS, ...props }),
@@ -45,18 +44,23 @@ Module._load = (name, parent, ...rest) => {
 };
 
 /** Whether a program is a folder with a main.ts, and not a single file. */
-const isProject = (program) => /^(?:examples|init)\//.test(program);
+const isProject = (name) => /^(?:examples|init|import)\//.test(name);
 
-/** The paths of the programs in a folder. */
+/**
+ * The programs in a folder.
+ *
+ * @returns For each: its name, such as `init/kubeadm-hosts`, its main file, and the top-level files and folders that it needs.
+ */
 function listPrograms(folder) {
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
-  return files.filter((file) => !isProject(file) || file.endsWith('/main.ts')).sort();
-}
-
-/** The source files of a program, as absolute paths. */
-function listSources(folder, program) {
-  const path = join(folder, program);
-  return isProject(program) ? readdirSync(dirname(path)).map((name) => join(dirname(path), name)) : [path];
+  return files.sort().flatMap((file) => {
+    const main = join(folder, file);
+    if (!isProject(file)) return [{ name: file.replace(/\.ts$/, ''), main, sources: [main] }];
+    if (!file.endsWith('/main.ts')) return [];
+    return [
+      { name: dirname(file), main, sources: readdirSync(dirname(main)).map((name) => join(dirname(main), name)) },
+    ];
+  });
 }
 
 /** Changes to a new working folder. The library does not let two apps of one process write to the same one. */
@@ -64,23 +68,22 @@ function enterNewFolder() {
   process.chdir(mkdtempSync(join(scratch, 'work-')));
 }
 
-function readOutput() {
-  const isOutput = (path) => !/(?:^|\/)\./.test(path) && statSync(path).isFile();
-  const files = readdirSync('.', { recursive: true, encoding: 'utf8' }).filter(isOutput).sort();
-  return files.map((path) => [path, statSync(path).mode & 0o777, readFileSync(path, 'utf8')]);
-}
-
 /**
  * Runs a program in the working folder. Its apps write placeholders, because its secrets are not here. A program that a page
  * shows as an error (`// fails`) runs unchanged.
  *
- * @returns What it printed to stdout, the files in the folder, and the codes of its error or the whole error.
+ * @returns The codes of its error, or the whole error. Empty if it succeeded.
  */
-function runProgram(file, create = (ClusterApp, props) => ClusterApp.forTesting(props)) {
-  const printed = [];
+function runProgram(file, create) {
   const { log } = console;
-  console.log = (...args) => printed.push(`${format(...args)}\n`);
-  createApp = readFileSync(file, 'utf8').startsWith('// fails\n') ? undefined : create;
+  console.log = () => undefined;
+  const source = readFileSync(file, 'utf8');
+  createApp = source.startsWith('// fails\n') ? undefined : create;
+  // The README has a program for a chart that the reader already has.
+  if (source.includes('declare const chart: Chart;')) {
+    const { App, Chart } = Module.createRequire(file)('cdk8s');
+    globalThis.chart = new Chart(new App(), 'chart');
+  }
   let error = '';
   try {
     const program = new Module(file, null);
@@ -93,7 +96,7 @@ function runProgram(file, create = (ClusterApp, props) => ClusterApp.forTesting(
     error = codes.length > 0 ? codes.sort().join(' ') : String(e);
   }
   console.log = log;
-  return { printed: printed.join(''), error, files: readOutput() };
+  return error;
 }
 
-module.exports = { enterNewFolder, listPrograms, listSources, runProgram };
+module.exports = { enterNewFolder, listPrograms, runProgram };

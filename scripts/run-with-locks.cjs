@@ -1,26 +1,20 @@
-// Runs each program that has a cluster in a git repository of its own, with a lock for each of its apps:
-//   node scripts/run-with-locks.cjs adopt PROGRAMS LOCKS COMMAND.js
-//     writes the locks to LOCKS, with the command of the release that contains PROGRAMS
+// Runs the programs in FOLDER/programs, each in a git repository of its own, and describes the runs in FOLDER/results.json:
+//   node scripts/run-with-locks.cjs adopt FOLDER COMMAND.js
+//     writes the missing locks to FOLDER/locks, with the command of the release that the programs import
 //   node scripts/run-with-locks.cjs update FOLDER...
-//     commits the locks from FOLDER/locks, and records this checkout's synth, `plan` and `accept` of FOLDER/programs in
-//     FOLDER/updates.json. One process for all releases compiles the library only once
+//     commits the locks from FOLDER/locks, and runs this checkout's `plan` and `accept`. One process for all folders
+//     compiles the library only once
 const { execFileSync } = require('node:child_process');
-const { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
-const { basename, join, resolve } = require('node:path');
+const { cpSync, existsSync, globSync, mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');
+const { basename, dirname, join, resolve } = require('node:path');
 
-const { enterNewFolder, listPrograms, listSources, runProgram } = require('./load-program.cjs');
+const { enterNewFolder, listPrograms, runProgram } = require('./load-program.cjs');
 
 const [mode, ...given] = process.argv.slice(2);
 const paths = given.map((path) => resolve(path));
-let [programs, locks, target] = paths;
-const locksOf = (program) => join(locks, program.replace(/(?:\/main)?\.ts$/, ''));
 
-/** Makes the working folder a repository with the sources of a program and its locks, in one commit. */
-function checkOut(program) {
-  enterNewFolder();
-  const lockFiles = mode === 'update' ? readdirSync(locksOf(program)).map((name) => join(locksOf(program), name)) : [];
-  const files = [...listSources(programs, program), ...lockFiles];
-  for (const file of files) cpSync(file, basename(file));
+/** Makes the working folder a repository with one commit, so that kvorum can compute the program's digest. */
+function commit(files) {
   mkdirSync('node_modules');
   writeFileSync('.gitignore', '*\n');
   const git = (...args) => execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args]);
@@ -29,39 +23,50 @@ function checkOut(program) {
   git('-c', 'maintenance.auto=false', 'commit', '--quiet', '--message', 'Add the cluster');
 }
 
-/** Runs a program. Returns its outcome, and the lock and output folder of each app that wrote a cluster. */
-function synth(program) {
-  const apps = [];
-  const outcome = runProgram(join(programs, program), (ClusterApp, props) => {
-    const name = `app-${apps.length + 1}`;
+/** Runs a program in a new working folder. Returns its error, its stacks, and the apps that wrote a cluster. */
+function synth({ main, sources }, locks) {
+  enterNewFolder();
+  const lockFiles = existsSync(locks) ? readdirSync(locks).map((name) => join(locks, name)) : [];
+  const files = [...sources, ...lockFiles];
+  for (const file of files) cpSync(file, basename(file), { recursive: true });
+  if (mode === 'adopt' || lockFiles.length > 0) commit(files);
+
+  const created = [];
+  const error = runProgram(main, (ClusterApp, props) => {
+    const name = `app-${created.length + 1}`;
     // An app without an outdir does not record its synth, which `accept` needs for the digest of the program.
     const app = ClusterApp.forTesting({ outdir: `${name}/dist`, ...props, lock: `${name}.lock.json` });
-    apps.push({ lock: `${name}.lock.json`, output: app.kvorumOutdir });
+    created.push({ lock: `${name}.lock.json`, output: app.kvorumOutdir });
     return app;
   });
-  const hasCluster = ({ output }) =>
-    existsSync(output) && readdirSync(output, { recursive: true }).some((path) => basename(path) === 'shape.json');
-  return { outcome, apps: apps.filter(hasCluster) };
+  const apps = created
+    .map((app) => ({ ...app, shapes: globSync(`${app.output}/**/shape.json`).map(readText) }))
+    .filter(({ shapes }) => shapes.length > 0);
+  const stacks = globSync('**/cdk.tf.json').map((path) => [basename(dirname(path)), JSON.parse(readText(path))]);
+  return { error, stacks: Object.fromEntries(stacks), apps };
 }
 
-function adopt(program) {
-  checkOut(program);
-  for (const { lock, output } of synth(program).apps) {
-    execFileSync(process.execPath, [target, 'accept', '--adopt', '--lock', lock, '--output', output]);
-    cpSync(lock, join(locksOf(program), lock));
+const readText = (path) => readFileSync(path, 'utf8');
+
+function adopt(program, locks) {
+  const result = synth(program, locks);
+  for (const { lock, output } of result.apps.filter((app) => !existsSync(app.lock))) {
+    execFileSync(process.execPath, [paths[1], 'accept', '--adopt', '--lock', lock, '--output', output]);
+    cpSync(lock, join(locks, lock));
   }
+  return result;
 }
 
-function update(program) {
-  checkOut(program);
-  const { outcome, apps } = synth(program);
-  const results = apps.map(({ lock, output }) => {
+function update(program, locks) {
+  const result = synth(program, locks);
+  if (!existsSync(locks)) return { ...result, updates: [] };
+  const digest = require('../lib/tools/project/program-digest.ts').digestOfProgram();
+  const updates = result.apps.map(({ lock, output }) => {
     const options = ['--lock', lock, '--output', output];
     const [json, plan, accept] = [['plan', '--json'], ['plan'], ['accept']].map((args) => kvorum(...args, ...options));
-    return { lock, json, plan, accept, accepted: readFileSync(lock, 'utf8') };
+    return { lock, json, plan, accept, accepted: readText(lock) };
   });
-  const hasOtherInput = require('../lib/tools/project/program-digest.ts').digestOfProgram() === undefined;
-  return { outcome, hasOtherInput, apps: results };
+  return { ...result, digest, updates };
 }
 
 /** Runs the command in this process, which saves a start for each of several hundred calls. */
@@ -72,14 +77,10 @@ function kvorum(...args) {
   return { code, ...result };
 }
 
-if (mode === 'adopt') {
-  const mayHaveCluster = (program) =>
-    listSources(programs, program).some((file) => readFileSync(file, 'utf8').includes('MultiMasterCluster'));
-  listPrograms(programs).filter(mayHaveCluster).forEach(adopt);
-} else {
-  for (const folder of paths) {
-    [programs, locks, target] = ['programs', 'locks', 'updates.json'].map((name) => join(folder, name));
-    const withLocks = listPrograms(programs).filter((program) => existsSync(locksOf(program)));
-    writeFileSync(target, JSON.stringify(Object.fromEntries(withLocks.map((program) => [program, update(program)]))));
-  }
+for (const folder of mode === 'adopt' ? paths.slice(0, 1) : paths) {
+  const results = listPrograms(join(folder, 'programs')).map((program) => [
+    program.name,
+    (mode === 'adopt' ? adopt : update)(program, join(folder, 'locks', program.name)),
+  ]);
+  writeFileSync(join(folder, 'results.json'), JSON.stringify(Object.fromEntries(results)));
 }

@@ -8,8 +8,8 @@ const folder = freshFolder();
 
 it.each([
   ['lib/a.sh', 'a\nb\n', 'unspecified'],
-  ['test/released/store.ts', 'a\nb\n', 'unspecified'],
-  ['test/released/0123abc/written/a.yml 600', 'a\r\nb\n', 'set'],
+  ['test/released/releases.ts', 'a\nb\n', 'unspecified'],
+  ['test/released/0123abc/locks/own/a/app-1.lock.json', 'a\r\nb\n', 'set'],
   ['test/data/butane/a.bu', 'a\r\nb\n', 'unspecified'],
   ['examples/a/golden/a.yml', 'a\r\nb\n', 'unspecified'],
 ])('with core.autocrlf=true, mixed line endings in %s are checked out as %j', (path, text, generated) => {

@@ -15,10 +15,10 @@ import { judgeSettings } from '../judges/deckhouse/module-settings';
 import { ApiServer } from '../judges/kubernetes/apiserver';
 import { describeConformance } from '../judges/shared';
 import { PlatformRepo } from '../package/platform-repo';
-import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
 import { newFolder, removeFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import { crdNeeds, crdsOf, JUDGED_RELEASES, judgeDhctl } from './deckhouse/settings';
+import { yandexProgramBefore177 } from './deckhouse/yandex-program';
 
 const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: DeckhouseRelease) => unknown])[] = [
   [
@@ -36,7 +36,7 @@ const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: Deckhouse
   [
     'deckhouse-yandex',
     // Its zones are those that take machines today, and one of them is not known to older releases.
-    (app, release) => (release.isAtLeast('1.77') ? yandexProgram : formerYandexProgram)(app, release),
+    (app, release) => (release.isAtLeast('1.77') ? yandexProgram : yandexProgramBefore177)(app, release),
   ],
 ];
 
@@ -59,8 +59,6 @@ beforeAll(() => {
   process.env.ONCALL_PASSWORD_HASH = `$2y$10$${'a'.repeat(53)}`;
   process.env.ONCALL_NODE_PASSWORD_HASH = '$6$salt$hash';
   process.env.YC_SERVICE_ACCOUNT_KEY_FILE = join(folder, 'key.json');
-  // The name that the released example reads.
-  process.env.YC_SERVICE_ACCOUNT_KEY = process.env.YC_SERVICE_ACCOUNT_KEY_FILE;
   writeFileSync(process.env.YC_SERVICE_ACCOUNT_KEY_FILE, JSON.stringify({ id: 'test', private_key: 'none' }), {
     mode: 0o600,
   });

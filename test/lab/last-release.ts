@@ -3,7 +3,7 @@ import { must } from '../judges/run';
 import { checkout } from '../package/built';
 import { cached } from './cache';
 
-const LAST_RELEASE = 'cb17a8a7';
+export const LAST_RELEASE = 'cb17a8a7';
 
 /** Returns its folder, built. */
 export function buildLastRelease(): Promise<string> {

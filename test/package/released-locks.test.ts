@@ -1,146 +1,99 @@
 /**
- * An update of the library changes nothing about a running cluster. Each released program that has a cluster is run with the lock
- * that its own release wrote (`test/released/COMMIT/locks`), in a git repository, and then planned and accepted.
+ * The lock of every release opens, and gives a known plan. Each program in `test/released/COMMIT/programs/own` is run with
+ * the lock that its release wrote, in a git repository, and then planned and accepted.
+ *
+ * docs/contributing/compatibility.md describes test/released, and what to do if this test fails.
  */
-import { readFileSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { Change, ClusterRecord } from 'kvorum/operations';
-import { Lock } from 'kvorum/operations';
+import type { ClusterRecord } from 'kvorum/operations';
 
 import { LIBRARY_VERSION } from '../../lib/core/version';
-import type { Ended } from '../cli/kvorum';
-import { must } from '../judges/run';
-import { differencesOf } from '../released/differences';
-import {
-  folderOf,
-  newProgramFolder,
-  programsOf,
-  releasedPath,
-  releasesWith,
-  resultsOf,
-  writtenByRelease,
-} from '../released/releases';
-import { filesOf, unpack } from '../released/store';
+import { findLostAddresses } from '../released/addresses';
+import { isOwn, listReleases, readLists, releasedPath, releasesWith } from '../released/releases';
 import { listedOptions, trackedOptions, unsetOptions } from '../released/tracked-options';
-import type { Outcome } from '../released/written';
-import { writtenOf } from '../released/written';
-import { removeFolder } from '../support/folders';
+import type { Results } from '../released/updates';
+import {
+  compilePrograms,
+  copyRelease,
+  expectAcceptedUpdate,
+  expectStoredPlans,
+  newProgramFolder,
+  recordsIn,
+  runPrograms,
+} from '../released/updates';
+import { entriesOf, removeFolder, textsBelow } from '../support/folders';
 
-/** What scripts/run-with-locks.cjs records of a program. */
-interface Update {
-  readonly outcome: Outcome;
-  /** Whether the program reads the environment or files. The plan then cannot tell who made a change. */
-  readonly hasOtherInput: boolean;
-  readonly apps: readonly {
-    readonly lock: string;
-    readonly json: Ended;
-    readonly plan: Ended;
-    readonly accept: Ended;
-    readonly accepted: string;
-  }[];
-}
-
-function recordsIn(text: string): readonly ClusterRecord[] {
-  const lock = Lock.parse(text);
-  return lock.clusters.map((name) => lock.cluster(name)!);
-}
-
-const releasedRecords = (release: string) => Object.values(filesOf(release, 'locks')).flatMap(recordsIn);
-
-/** Whether the output of a row's object, machine or file really differs from that of the release. */
-function isInOutput({ subject }: Change, differences: readonly string[]): boolean {
-  const [kind = '', name = kind] = subject.split(' ');
-  const place = kind === 'machine' ? `/${name}` : name === kind ? subject : `${kind}/${name.split('/').at(-1)}`;
-  return differences.some((difference) => difference.includes(place) && !difference.endsWith(': new'));
-}
-
-/** The stored values that no plan compares. They must not be reworded either. */
-function uncomparedValues({ route, fields }: ClusterRecord): object {
-  const obstacles = Object.entries(fields).filter(([, { obstacle }]) => obstacle !== undefined);
-  return { ...(route && { route }), fields: Object.fromEntries(obstacles) };
-}
-
+const releases = releasesWith('locks');
 const folder = newProgramFolder();
+let resultsOf: Readonly<Record<string, Results>>;
+
 beforeAll(async () => {
-  const releases = releasesWith('locks');
-  for (const release of releases) {
-    for (const name of ['programs', 'locks']) unpack(filesOf(release, name), join(folder, release, name));
-  }
-  const script = join(__dirname, '../../scripts/run-with-locks.cjs');
-  await must(process.execPath, [script, 'update', ...releases], {
-    cwd: folder,
-    env: process.env as Record<string, string>,
-  });
+  for (const release of releases) copyRelease(release, join(folder, release), isOwn);
+  cpSync(releasedPath('options'), join(folder, 'options/programs'), { recursive: true });
+  const names = [...releases, 'options'];
+  const results = await runPrograms(names.map((name) => join(folder, name)));
+  resultsOf = Object.fromEntries(names.map((name, i) => [name, results[i]!]));
 });
 afterAll(() => removeFolder(folder));
 
 it('every release since the first has locks', () => {
-  expect(releasesWith('locks')).toEqual(releasesWith('programs').filter((release) => release !== '1cc8e5d'));
+  expect(releases).toEqual(listReleases().filter((release) => release !== '1cc8e5d'));
 });
 
-describe.each(releasesWith('locks'))('the locks of %s', (release) => {
-  const locksOf = (program: string) => filesOf(release, `locks/${folderOf(program)}`);
-  const programs = [...programsOf(release).keys()];
-  const withCluster = programs.filter((program) =>
-    [...writtenByRelease(release, program).keys()].some((path) => path.endsWith('/shape.json')),
-  );
-  const withLock = programs.filter((program) => Object.keys(locksOf(program)).length > 0);
-  let updates: Readonly<Record<string, Update>>;
+it('the programs compile', () => {
+  expect(compilePrograms(folder)).toMatchObject({ status: 0, stdout: '' });
+});
 
-  beforeAll(() => void (updates = JSON.parse(readFileSync(join(folder, release, 'updates.json'), 'utf8'))));
+describe.each(releases)('the locks of %s', (release) => {
+  const releasedRecords = () => Object.values(textsBelow(releasedPath(release, 'locks/own'))).flatMap(recordsIn);
+  const programs = entriesOf(releasedPath(release, 'locks/own')).map((name) => `own/${name}`);
 
-  it('exist for every program that has a cluster', () => {
-    expect(withCluster.length).toBeGreaterThan(20);
-    expect(withLock).toEqual(expect.arrayContaining(withCluster));
+  it('have programs that run', () => {
+    expect(Object.keys(resultsOf[release]!)).toEqual(expect.arrayContaining(programs));
+    const failures = Object.entries(resultsOf[release]!).filter(([, { error }]) => error !== '');
+    expect(failures.map(([program, { error }]) => `${program}: ${error}`)).toEqual([]);
   });
 
   it('record another library version, so that the plan can detect an update', () => {
-    expect(releasedRecords(release).map(({ library }) => library)).not.toContain(LIBRARY_VERSION);
+    expect(releasedRecords().map(({ library }) => library)).not.toContain(LIBRARY_VERSION);
   });
 
   it('have every option that the release tracked', () => {
-    const records = releasedRecords(release);
+    const records = releasedRecords();
     expect(unsetOptions(listedOptions(records), records)).toEqual([]);
   });
 
-  it.each(withLock)('%s: synth, plan and accept succeed, and only the update changes something', (program) => {
-    const { outcome, hasOtherInput, apps } = updates[program]!;
-    const written = writtenByRelease(release, program);
-    expect(outcome.error).toBe(written.get('error')?.trim() ?? '');
-    expect(apps.map(({ lock }) => lock)).toEqual(Object.keys(locksOf(program)));
-    const differences = differencesOf(written, writtenOf(outcome));
-    // The output of a program that writes to a temporary folder is not recorded.
-    const isReal = (row: Change) =>
-      withCluster.includes(program) ? isInOutput(row, differences) : /^machine |\/apply\.sh$/.test(row.subject);
+  it('give the stored plans', () => expectStoredPlans(release, 'own-plans.json', resultsOf[release]!));
 
-    for (const { lock, json, plan, accept, accepted } of apps) {
-      const all = (JSON.parse(json.out) as { changes: Change[] }[]).flatMap(({ changes }) => changes);
-      const rows = all.filter(({ effect }) => !(hasOtherInput && effect === 'not compared'));
-      expect(rows.filter((row) => !isReal(row))).toEqual([]);
-      // Nobody has to confirm a virtual IP that the lock has.
-      if (locksOf(program)[lock].includes('"virtualIp"')) expect(plan.out).not.toContain('endpointNames');
-      // Only the messages of a balancer's script were reworded.
-      expect(rows.filter(({ subject }) => subject.endsWith('/install.sh'))).toEqual([]);
-      if (!hasOtherInput) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
-      else if (all.length > 0) expect(plan.out).toContain('may come from the update');
-      expect(plan).toMatchObject({ code: all.length === 0 ? 0 : 2, err: '' });
-      expect(accept).toMatchObject({ code: 0, err: '' });
-
-      const before = recordsIn(locksOf(program)[lock]);
-      recordsIn(accepted).forEach((after, i) => expect(after).toMatchObject(uncomparedValues(before[i]!)));
-    }
+  it.each(programs)('%s: plan and accept succeed, and only the update changes something', (program) => {
+    expectAcceptedUpdate(release, program, resultsOf[release]![program]!);
   });
+});
+
+it('the Terraform addresses of all releases still exist, or have `moved` blocks', () => {
+  const lists = releases.flatMap((release) =>
+    Object.entries(readLists(release, 'addresses.json'))
+      .filter(([program]) => isOwn(program))
+      .map(([program, addresses]) => ({ release, program, addresses })),
+  );
+  expect(new Set(lists.map(({ release }) => release))).toEqual(new Set(releases));
+  const lost = lists.flatMap(({ release, program, addresses }) =>
+    findLostAddresses(addresses, resultsOf[release]![program]?.stacks ?? {}).map(
+      (address) => `${release} ${program}: ${address}`,
+    ),
+  );
+  expect(lost).toEqual([]);
 });
 
 describe('the programs in test/released/options, which the next release records', () => {
   let records: readonly ClusterRecord[];
 
-  beforeAll(async () => {
-    const outcomes = Object.values(await resultsOf<Outcome>('scripts/run-programs.cjs', releasedPath('options')));
-    expect(outcomes.map(({ error }) => error).join('')).toBe('');
-    const shapes = outcomes.flatMap(({ files }) => files.filter(([path]) => path.endsWith('/shape.json')));
-    records = shapes.flatMap(([, , text]) => recordsIn(text));
+  beforeAll(() => {
+    const results = Object.values(resultsOf.options!);
+    expect(results.map(({ error }) => error).join('')).toBe('');
+    records = results.flatMap(({ apps }) => apps.flatMap(({ shapes }) => shapes.flatMap(recordsIn)));
   });
 
   it('set every option that the library tracks', () => {

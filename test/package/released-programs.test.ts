@@ -1,125 +1,67 @@
 /**
- * A program that was written against a released version compiles and runs with today's library, and writes the same.
+ * A program that follows the last release's user docs compiles, runs and gives a known plan with this checkout.
  *
- * docs/contributing/compatibility.md describes test/released.
+ * docs/contributing/compatibility.md describes test/released, and what to do if this test fails.
  */
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
 
-import { differencesOf } from '../released/differences';
-import { MEANT } from '../released/meant';
-import { newProgramFolder, programsOf, releasedPath, resultsOf, writtenByRelease } from '../released/releases';
-import { compareScript } from '../released/scripts';
-import type { ScriptRecord } from '../released/scripts';
-import { filesOf, listReleases, unpack } from '../released/store';
-import { writtenOf } from '../released/written';
-import type { Outcome } from '../released/written';
+import { findLostAddresses } from '../released/addresses';
+import { copyLastPrograms, LAST } from '../released/last-programs';
+import { isOwn, listReleases, readLists, releasedPath, releasesWith } from '../released/releases';
+import type { Results } from '../released/updates';
+import {
+  compilePrograms,
+  expectAcceptedUpdate,
+  expectStoredPlans,
+  newProgramFolder,
+  runPrograms,
+} from '../released/updates';
 import { removeFolder } from '../support/folders';
-import { buildDeclarations, checkout, run } from './built';
 
-const releases = listReleases();
+const programs = globSync(['*.ts', 'docs/**/*.ts', '{examples,import,init}/*'], {
+  cwd: releasedPath(LAST, 'programs'),
+}).map((path) => path.replace(/\.ts$/, ''));
 const folder = newProgramFolder();
-
-/** Today's outcome of each program, by its sources. A program that several releases have is compiled and run once. */
-const outcomes = new Map<string, Outcome>();
-const keyOf = (sources: object): string => Object.values(sources).join('\0');
-/** The differences of each release, as `PROGRAM: DIFFERENCE`. */
-const found = new Map<string, readonly string[]>();
+let results: Results;
 
 beforeAll(async () => {
-  for (const release of releases) {
-    const programs = [...programsOf(release)].filter(([, sources]) => !outcomes.has(keyOf(sources)));
-    for (const [, sources] of programs) unpack(sources, join(folder, release));
-    const results = await resultsOf<Outcome>('scripts/run-programs.cjs', join(folder, release));
-    for (const [program, sources] of programs) outcomes.set(keyOf(sources), results[program]);
-    found.set(release, [...compareOutput(release), ...compareScripts(release)]);
-  }
-  found.set('compiler', compile());
+  copyLastPrograms(folder);
+  [results] = await runPrograms([folder]);
 });
 afterAll(() => removeFolder(folder));
 
-function compareOutput(release: string): readonly string[] {
-  return [...programsOf(release)].flatMap(([program, sources]) => {
-    const now = writtenOf(outcomes.get(keyOf(sources))!);
-    return differencesOf(writtenByRelease(release, program), now).map((difference) => `${program}: ${difference}`);
-  });
-}
-
-/** The recorded scripts of a release, each with the text that its program writes today. */
-function scriptsOf(release: string) {
-  const records: ScriptRecord[] = JSON.parse(filesOf(release, 'scripts')['runs.json']);
-  const programs = programsOf(release);
-  return records.map((record) => {
-    const { files } = outcomes.get(keyOf(programs.get(record.program)!))!;
-    return { record, text: files.find(([path]) => path === record.path)?.[2] ?? '' };
-  });
-}
-
-function compareScripts(release: string): readonly string[] {
-  return scriptsOf(release).flatMap(({ record, text }) =>
-    compareScript(record, text).map((difference) => `${record.program}: ${difference}`),
-  );
-}
-
-function compile(): readonly string[] {
-  buildDeclarations();
-  const project = { extends: releasedPath('tsconfig.json'), include: ['.', releasedPath('options')] };
-  writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(project));
-  const { stdout } = run(
-    process.execPath,
-    [join(checkout, 'node_modules/typescript/bin/tsc'), '--pretty', 'false'],
-    folder,
-  );
-  const errors = stdout.match(/^\S.*/gm) ?? [];
-  return errors.map((line) =>
-    line.replace(/^(\w+)\/(\S+)\((\d+),\d+\): error (.*)/, '$2: does not compile: $4 ($1, line $3)'),
-  );
-}
-
-const isMeant = (difference: string): boolean => MEANT.some((row) => row.difference.test(difference));
-
-it('there are releases, and programs for each', () => {
-  expect(releases.length).toBeGreaterThan(1);
-  for (const release of releases) expect(programsOf(release).size).toBeGreaterThan(80);
+it('only the last release has programs from its user docs, and it has all kinds', () => {
+  expect(releasesWith('programs/examples')).toEqual([LAST]);
+  expect(programs.toSorted()).toEqual(Object.keys(results).sort());
+  const kinds = new Set(programs.map((program) => program.split(/[/-]/)[0]));
+  expect(kinds).toEqual(new Set(['README', 'docs', 'examples', 'import', 'init']));
 });
 
 it('the programs compile', () => {
-  expect(found.get('compiler')?.filter((difference) => !isMeant(difference))).toEqual([]);
+  expect(compilePrograms(folder)).toMatchObject({ status: 0, stdout: '' });
 });
 
-it.each(releases)('programs of %s write the same output, and scripts with the same flags and exit codes', (release) => {
-  expect(found.get(release)?.filter((difference) => !isMeant(difference))).toEqual([]);
+it('the programs give the stored plans', () => expectStoredPlans(LAST, 'plans.json', results));
+
+it.each(programs)('%s: synth, plan and accept succeed', (program) => {
+  const { error, apps, updates } = results[program]!;
+  const isShownAsError =
+    program.startsWith('docs/') &&
+    readFileSync(releasedPath(LAST, 'programs', `${program}.ts`), 'utf8').startsWith('// fails\n');
+  expect(error).toMatch(isShownAsError ? /^KV\d{4}/ : /^$/);
+  expect(updates).toHaveLength(apps.length);
+  expectAcceptedUpdate(LAST, program, results[program]!);
 });
 
-it.each([
-  ['is empty', () => '', '--no-such-flag: exit code 10 -> exit code 0'],
-  [
-    'has lost a flag',
-    (text) => text.replace('--force)', '--forced)'),
-    '--force: exit code 10 -> exit code 10, unknown flag',
-  ],
-  ['has another exit code', (text) => `trap 'exit 3' EXIT\n${text}`, '--help: exit code 0 -> exit code 3'],
-])('an apply.sh that %s is not accepted', (_, damage, difference) => {
-  const { record, text } = scriptsOf('03fc6b7').find((script) => script.record.path.endsWith('/libvirt/apply.sh'))!;
-  expect(compareScript(record, damage(text)).filter((one) => !isMeant(one))).toContain(`${record.path} ${difference}`);
-});
-
-it('every intended difference occurs', () => {
-  const all = [...found.values()].flat();
-  const rows = MEANT.filter((row) => !all.some((difference) => row.difference.test(difference)));
-  expect(rows.map(({ difference, why }) => `${String(difference)}: ${why}`)).toEqual([]);
-});
-
-it("an installer's new code does not hide a change of what it delivers", () => {
-  const [name, text] = [...writtenByRelease('4366695', 'pages/kubeadm-1.ts')].find(([path]) =>
-    path.endsWith('/install.sh 600'),
-  )!;
-  const unmeant = (now: string) =>
-    differencesOf(new Map([[name, text]]), new Map([[name, now]])).filter((one) => !isMeant(one));
-  const rewritten = text.replace('\n', '\n# A new line.\n');
-  expect(unmeant(rewritten)).toEqual([]);
-  expect(unmeant(rewritten.replace('ca.key 600', 'ca.key 644'))).toEqual([
-    expect.stringMatching(/ca\.key 600.* is gone$/),
-    expect.stringMatching(/ca\.key 644.* is new$/),
-  ]);
+it('the Terraform addresses of all releases still exist, or have `moved` blocks', () => {
+  const lists = listReleases().flatMap((release) =>
+    Object.entries(readLists(release, 'addresses.json'))
+      .filter(([program]) => !isOwn(program))
+      .map(([program, addresses]) => ({ release, program, addresses })),
+  );
+  expect(lists.map(({ release }) => release)).toContain(LAST);
+  const lost = lists.flatMap(({ release, program, addresses }) =>
+    findLostAddresses(addresses, results[program]?.stacks ?? {}).map((address) => `${release} ${program}: ${address}`),
+  );
+  expect(lost).toEqual([]);
 });

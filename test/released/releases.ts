@@ -1,54 +1,21 @@
-import { execFile } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { promisify } from 'node:util';
-
-import { newFolder, removeFolder } from '../support/folders';
-import { filesOf, listReleases } from './store';
-import type { Files } from './store';
-import type { Written } from './written';
-
-const checkout = join(__dirname, '../..');
+/** The recorded releases, in test/released/COMMIT. docs/contributing/compatibility.md describes their files. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 /** A path below test/released. */
 export const releasedPath = (...path: readonly string[]): string => join(__dirname, ...path);
 
-/** The releases that have a folder, such as `programs` or `locks`. */
-export const releasesWith = (folder: string): readonly string[] =>
-  listReleases().filter((release) => Object.keys(filesOf(release, folder)).length > 0);
+export const listReleases = (): readonly string[] => readdirSync(__dirname).filter((name) => /^[\da-f]{7}$/.test(name));
 
-/** The programs of a release with their source files. Those of `examples` and `init` are folders with a main.ts. */
-export function programsOf(release: string): ReadonlyMap<string, Files> {
-  const programs = new Map<string, Files>();
-  for (const [path, text] of Object.entries(filesOf(release, 'programs'))) {
-    const program = /^(?:examples|init)\//.test(path) ? `${dirname(path)}/main.ts` : path;
-    programs.set(program, { ...programs.get(program), [path]: text });
-  }
-  return programs;
-}
+/** The releases that have a file or folder, such as `locks`. */
+export const releasesWith = (path: string): readonly string[] =>
+  listReleases().filter((release) => existsSync(releasedPath(release, path)));
 
-/** The folder of a program below `written` and `locks`. */
-export const folderOf = (program: string): string => program.replace(/(?:\/main)?\.ts$/, '');
+/** Whether a program, or a path below `programs` or `locks`, was written for the tests and is not from the user docs. */
+export const isOwn = (program: string): boolean => program.split('/')[0] === 'own';
 
-/** What a program wrote with its own release. */
-export function writtenByRelease(release: string, program: string): Written {
-  return new Map(Object.entries(filesOf(release, `written/${folderOf(program)}`)));
-}
-
-/** A new folder in the checkout, from which programs can import the package by its name. */
-export function newProgramFolder(): string {
-  mkdirSync(join(checkout, 'temp'), { recursive: true });
-  return mkdtempSync(join(checkout, 'temp/released-'));
-}
-
-/** Runs a script that takes the path of a JSON file as its last argument, and returns what it wrote there, by program. */
-export async function resultsOf<T>(script: string, ...args: readonly string[]): Promise<Readonly<Record<string, T>>> {
-  const folder = newFolder();
-  try {
-    const results = join(folder, 'results.json');
-    await promisify(execFile)(process.execPath, [join(checkout, script), ...args, results], { maxBuffer: 1 << 26 });
-    return JSON.parse(readFileSync(results, 'utf8')) as Record<string, T>;
-  } finally {
-    removeFolder(folder);
-  }
+/** The lists in one of a release's JSON files, by program. Empty if the release has no such file. */
+export function readLists(release: string, file: string): Readonly<Record<string, readonly string[]>> {
+  const path = releasedPath(release, file);
+  return existsSync(path) ? JSON.parse(readFileSync(path, 'utf8')) : {};
 }

@@ -1,28 +1,45 @@
 /** Stacks that the last release applied, with real Terraform and the real provider. */
 import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { WITHOUT_USER_DATA } from '../../../lib/yandex/machine';
 import { FakeCloud, fakeCloudNeeds } from '../../judges/fake-cloud';
 import { describeConformance } from '../../judges/shared';
 import { buildLastRelease } from '../../lab/last-release';
 import { checkout } from '../../package/built';
+import { copyLastPrograms, LAST } from '../../released/last-programs';
+import { releasedPath } from '../../released/releases';
+import { textsBelow } from '../../support/folders';
 import { inSequence } from '../../support/steps';
-import { releasedProgram, StackProject } from './stack-project';
+import type { Sources } from './stack-project';
+import { StackProject } from './stack-project';
 
 jest.setTimeout(900_000);
+
+const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin';
+
+/** A program with an SSH key in place of the placeholder, and without the props that a test adds to running machines. */
+function readProgram(folder: string): Sources {
+  const adapt = (text: string): string =>
+    text.replace('= SSH_KEY_PLACEHOLDER', `= '${KEY}'`).replace(/^ *(?:hostnamePrefix|serialConsole): .*,\n/gm, '');
+  return Object.fromEntries(Object.entries(textsBelow(folder)).map(([path, text]) => [path, adapt(text)]));
+}
 
 describeConformance('stacks that the last release applied', fakeCloudNeeds, () => {
   let cloud: FakeCloud;
 
-  /** Applies a program with the release, and synthesizes it with the current code. */
+  /** Applies a program with the release, upgrades it, and synthesizes it with the current code. */
   async function update(name: string, secrets?: string): Promise<StackProject> {
-    const project = new StackProject(cloud, releasedProgram(name));
+    const project = new StackProject(cloud, readProgram(releasedPath(LAST, 'programs', name)));
     project.useLibrary(await buildLastRelease());
     if (secrets !== undefined) await project.kvorum(`secrets init ${secrets}`);
     await project.synth();
     await project.apply();
     if (secrets !== undefined) await project.kvorum('accept --adopt');
     project.useLibrary(checkout);
+    const upgraded = join(cloud.folder, 'upgraded');
+    copyLastPrograms(upgraded);
+    project.useSources(readProgram(join(upgraded, 'programs', name)));
     await project.synth();
     return project;
   }

@@ -4,33 +4,23 @@ import { join } from 'node:path';
 
 import { transformSync } from '@swc/core';
 
+import { put } from '../../existing/samples';
 import type { FakeCloud } from '../../judges/fake-cloud';
 import { checkout } from '../../package/built';
-import type { Files } from '../../released/store';
-import { filesOf, unpack } from '../../released/store';
 
-const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin';
-
-/** The sources of a program of 0.4.0, such as `init/kubeadm-yandex`, with an SSH key in place of the placeholder. */
-export function releasedProgram(name: string): Files {
-  const files = Object.entries(filesOf('dbe1de8', `programs/${name}`));
-  return Object.fromEntries(files.map(([path, text]) => [path, text.replace('= SSH_KEY_PLACEHOLDER', `= '${KEY}'`)]));
-}
+/** TypeScript files by their paths, among them `main.ts`. */
+export type Sources = Readonly<Record<string, string>>;
 
 export class StackProject {
   private readonly folder: string;
 
-  /** @param sources TypeScript files, among them `main.ts`. */
   public constructor(
     private readonly cloud: FakeCloud,
-    sources: Files,
+    sources: Sources,
   ) {
     this.folder = join(cloud.folder, 'project');
-    const compiled = Object.entries(sources).map(([path, text]) => {
-      const jsc = { parser: { syntax: 'typescript' }, target: 'es2022' } as const;
-      return [path.replace(/\.ts$/, '.js'), transformSync(text, { module: { type: 'commonjs' }, jsc }).code] as const;
-    });
-    unpack({ ...Object.fromEntries(compiled), 'cdk8s.yaml': 'language: typescript\napp: node main.js\n' }, this.folder);
+    put(this.folder, { 'cdk8s.yaml': 'language: typescript\napp: node main.js\n' });
+    this.useSources(sources);
     this.useLibrary(checkout);
   }
 
@@ -45,6 +35,14 @@ export class StackProject {
 
   public at(path: string): string {
     return join(this.folder, path);
+  }
+
+  public useSources(sources: Sources): void {
+    const compiled = Object.entries(sources).map(([path, text]) => {
+      const jsc = { parser: { syntax: 'typescript' }, target: 'es2022' } as const;
+      return [path.replace(/\.ts$/, '.js'), transformSync(text, { module: { type: 'commonjs' }, jsc }).code] as const;
+    });
+    put(this.folder, Object.fromEntries(compiled));
   }
 
   /** @param library A built checkout. */

@@ -1,8 +1,7 @@
-// kvorum, kvorum/deckhouse, kvorum/cluster. A static cluster with workers in groups, and two more groups.
+// A static cluster with workers in groups, and two more groups.
 import { Chart } from 'cdk8s';
-import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';
-import { MultiMasterCluster } from 'kvorum/cluster';
-import type { MultiMasterClusterProps } from 'kvorum/cluster';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import type { MultiMasterClusterProps } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, NodeGroup } from 'kvorum/deckhouse';
 
 const props: MultiMasterClusterProps = {

@@ -1,4 +1,4 @@
-// kvorum/deckhouse. dhctl in Yandex Cloud with an instance class and an autoscaled group.
+// dhctl in Yandex Cloud with an instance class and an autoscaled group.
 import { ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
 

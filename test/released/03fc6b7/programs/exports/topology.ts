@@ -1,4 +1,0 @@
-import * as exported from 'kvorum/topology';
-export type { IAuditPolicy, ClusterSite, DistributionInput, DistributionPlan, EndpointPlan, HostMachineConfig, HostOfText, HostPlan, IApiEndpoint, IDistribution, IInfrastructure, MachinePlan, ExistingHosts, ExistingHost, ExistingHostsProps, ExistingWorker, EtcdBackupOptions, EtcdOptions, ExtenderService, SchedulerExtender, ClusterStep, StepCondition, StepFile, StepPlace, StepWord, HostAddress, HostAddressState, groupOf, Host, HostRole, NodeOptions, SshAccess, etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated, Replicas, AddressHolder, ApiRoute, EtcdMemberPlace, HostTaint } from 'kvorum/topology';
-
-console.log(["ExistingHosts","HostAddress","REPLICAS","etcdMembersOf","groupOf","isQuorate","mastersOf","quorumOf","tolerated"].filter((name) => !(name in exported)));

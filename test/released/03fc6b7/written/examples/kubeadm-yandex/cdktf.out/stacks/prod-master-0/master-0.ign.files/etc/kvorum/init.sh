@@ -1,1 +1,0 @@
-own text 81ec16750d54

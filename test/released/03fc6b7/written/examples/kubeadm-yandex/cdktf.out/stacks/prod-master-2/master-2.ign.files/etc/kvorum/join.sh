@@ -1,1 +1,0 @@
-own text 11708e3c9a95

@@ -1,1 +1,0 @@
-own text af91078d3f6f

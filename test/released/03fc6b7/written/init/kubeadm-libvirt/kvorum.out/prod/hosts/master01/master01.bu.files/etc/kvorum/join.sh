@@ -1,1 +1,0 @@
-own text 0cca4f533f28

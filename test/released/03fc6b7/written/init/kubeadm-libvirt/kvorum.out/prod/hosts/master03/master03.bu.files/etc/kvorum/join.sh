@@ -1,1 +1,0 @@
-own text 2f96d5af0e56

@@ -1,1 +1,0 @@
-own text 356fbc5e881f

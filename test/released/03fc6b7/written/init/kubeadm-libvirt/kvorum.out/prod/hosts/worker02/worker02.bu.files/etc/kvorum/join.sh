@@ -1,1 +1,0 @@
-own text 98d11c099c23

@@ -1,1 +1,0 @@
-own text 76bb962df0af

@@ -1,1 +1,0 @@
-own text f5c16004c871

@@ -1,1 +1,0 @@
-own text be190c794c8c

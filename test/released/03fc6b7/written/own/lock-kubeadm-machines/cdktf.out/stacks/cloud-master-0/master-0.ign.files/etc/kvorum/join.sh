@@ -1,1 +1,0 @@
-own text 7f4945b92f38

@@ -1,1 +1,0 @@
-own text d08bf7d2c635

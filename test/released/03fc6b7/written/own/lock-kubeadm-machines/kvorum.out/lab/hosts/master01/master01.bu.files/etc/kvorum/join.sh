@@ -1,1 +1,0 @@
-own text f483708e2ecb

@@ -1,1 +1,0 @@
-own text e72ea1394271

@@ -1,8 +1,0 @@
-apiVersion: deckhouse.io/v1
-kind: NodeGroup
-metadata:
-  name: worker
-spec:
-  nodeType: Static
-  kubelet:
-    maxPods: 120

@@ -1,1 +1,0 @@
-own text 87fc5362fc93

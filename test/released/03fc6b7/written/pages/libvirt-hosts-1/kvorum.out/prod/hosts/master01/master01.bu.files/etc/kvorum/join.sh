@@ -1,1 +1,0 @@
-own text 4ef1849a92a7

@@ -1,1 +1,0 @@
-own text 5eed1d25554b

@@ -1,1 +1,0 @@
-own text f74d0c681758

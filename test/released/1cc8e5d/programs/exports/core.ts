@@ -1,4 +1,0 @@
-import * as exported from 'kvorum/core';
-export type { CODE_RANGES, defineFinding, findingKind, findingKinds, isAcknowledgeable, CodeRange, FindingKind, FindingLevel, CronSchedule, DnsName, Duration, joinErrors, KvorumError, raise, FindingDetails, collectFindings, Findings, formatWarning, AcknowledgedFinding, Finding, FindingCheck, FindingSet, Cidr, Ipv4, FileContent, OutputFile, OutputFileProps, Quantity, renderedManifest, SecretValue, SecretStep } from 'kvorum/core';
-
-console.log(["CODE_RANGES","Cidr","CronSchedule","DnsName","Duration","FileContent","Findings","Ipv4","KvorumError","OutputFile","Quantity","SecretValue","collectFindings","defineFinding","findingKind","findingKinds","formatWarning","isAcknowledgeable","joinErrors","raise","renderedManifest"].filter((name) => !(name in exported)));

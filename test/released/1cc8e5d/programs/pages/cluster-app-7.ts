@@ -1,4 +1,0 @@
-// fails
-import { ClusterApp } from 'kvorum';
-
-new ClusterApp({ kvorumOutdir: '.' }).synth();

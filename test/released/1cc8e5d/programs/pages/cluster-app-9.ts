@@ -1,4 +1,0 @@
-// fails
-import { ClusterApp } from 'kvorum';
-
-new ClusterApp({ outDir: 'out' } as object);

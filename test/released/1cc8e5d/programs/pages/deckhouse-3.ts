@@ -1,4 +1,0 @@
-// fails
-import { DeckhouseRelease } from 'kvorum/deckhouse';
-
-DeckhouseRelease.of('1.60');

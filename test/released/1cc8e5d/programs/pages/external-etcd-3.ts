@@ -1,4 +1,0 @@
-// fails
-import { EtcdConnection } from 'kvorum/etcd';
-
-new EtcdConnection({ endpoints: ['http://10.0.0.20:2379'] });

@@ -1,4 +1,0 @@
-// fails
-import { ClusterApp, OutputFile } from 'kvorum';
-
-new OutputFile(new ClusterApp(), 'notes', { path: '../notes.txt', content: '', mode: 0o77 });

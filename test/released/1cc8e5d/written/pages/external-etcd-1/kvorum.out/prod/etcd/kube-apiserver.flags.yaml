@@ -1,4 +1,0 @@
---etcd-servers=https://10.0.0.20:2379,https://10.0.0.21:2379,https://10.0.0.22:2379
---etcd-cafile=/etc/kubernetes/pki/etcd/ca.crt
---etcd-certfile=/etc/kubernetes/pki/apiserver-etcd-client.crt
---etcd-keyfile=/etc/kubernetes/pki/apiserver-etcd-client.key

@@ -1,4 +1,0 @@
-import * as exported from 'kvorum/core';
-export type { findingKind, findingKinds, FindingKind, CODE_RANGES, defineFinding, findingType, findingTypes, isAcknowledgeable, CodeRange, FindingType, FindingLevel, FieldChange, CronSchedule, DnsName, Duration, joinErrors, KvorumError, raise, FindingDetails, collectFindings, Findings, formatWarning, AcknowledgedFinding, Finding, FindingCheck, FindingOfKind, FindingSet, Cidr, Ipv4, FileContent, OutputFile, OutputFileProps, Quantity, renderedManifest, SSH_KEY_PLACEHOLDER, SecretValue, SecretStep } from 'kvorum/core';
-
-console.log(["CODE_RANGES","Cidr","CronSchedule","DnsName","Duration","FileContent","Findings","Ipv4","KvorumError","OutputFile","Quantity","SSH_KEY_PLACEHOLDER","SecretValue","collectFindings","defineFinding","findingKind","findingKinds","findingType","findingTypes","formatWarning","isAcknowledgeable","joinErrors","raise","renderedManifest"].filter((name) => !(name in exported)));

@@ -1,1 +1,0 @@
-own text 9bf1d2200dad

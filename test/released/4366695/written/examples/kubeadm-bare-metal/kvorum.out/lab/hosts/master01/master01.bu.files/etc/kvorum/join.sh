@@ -1,1 +1,0 @@
-own text 5dc250c11743

@@ -1,1 +1,0 @@
-own text 5b5f29c7fdb3

@@ -1,1 +1,0 @@
-own text e3301246fcb2

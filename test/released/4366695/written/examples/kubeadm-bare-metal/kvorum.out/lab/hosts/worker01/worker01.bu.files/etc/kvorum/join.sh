@@ -1,1 +1,0 @@
-own text 3c6b2c505e22

@@ -1,1 +1,0 @@
-own text 85ea258d2d7d

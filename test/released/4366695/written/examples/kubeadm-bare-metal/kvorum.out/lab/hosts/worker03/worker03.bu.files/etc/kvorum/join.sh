@@ -1,1 +1,0 @@
-own text 62403d91faf4

@@ -1,1 +1,0 @@
-own text d9a43aa2210b

@@ -1,1 +1,0 @@
-own text 316ddd89a73f

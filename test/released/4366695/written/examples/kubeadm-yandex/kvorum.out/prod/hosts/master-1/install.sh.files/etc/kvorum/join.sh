@@ -1,1 +1,0 @@
-own text 28bceb33039d

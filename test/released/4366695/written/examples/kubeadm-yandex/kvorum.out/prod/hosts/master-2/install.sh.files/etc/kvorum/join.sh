@@ -1,1 +1,0 @@
-own text 2d1da7aad76c

@@ -1,1 +1,0 @@
-own text 611f132fbad5

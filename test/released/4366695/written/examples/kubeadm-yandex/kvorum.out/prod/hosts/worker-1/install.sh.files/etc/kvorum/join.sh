@@ -1,1 +1,0 @@
-own text 1184d96c765c

@@ -1,1 +1,0 @@
-own text 050bfbc7bb8a

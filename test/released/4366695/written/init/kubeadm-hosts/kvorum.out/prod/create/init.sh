@@ -1,1 +1,0 @@
-own text 9ed73c5c96de

@@ -1,1 +1,0 @@
-own text a4d37ffa3504

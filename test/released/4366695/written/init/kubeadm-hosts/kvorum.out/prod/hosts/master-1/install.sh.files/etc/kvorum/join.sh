@@ -1,1 +1,0 @@
-own text 80721d041bfd

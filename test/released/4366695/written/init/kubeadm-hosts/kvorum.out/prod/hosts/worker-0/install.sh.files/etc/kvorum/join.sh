@@ -1,1 +1,0 @@
-own text b1a3bffcd08e

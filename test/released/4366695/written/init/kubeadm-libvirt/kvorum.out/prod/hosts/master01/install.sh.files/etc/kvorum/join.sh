@@ -1,1 +1,0 @@
-own text 06bdc8f7db3b

@@ -1,1 +1,0 @@
-own text dc4db4eeaa6d

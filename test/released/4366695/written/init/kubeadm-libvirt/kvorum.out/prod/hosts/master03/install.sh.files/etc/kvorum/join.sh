@@ -1,1 +1,0 @@
-own text 6345cf799a64

@@ -1,1 +1,0 @@
-own text abd0acd6f84e

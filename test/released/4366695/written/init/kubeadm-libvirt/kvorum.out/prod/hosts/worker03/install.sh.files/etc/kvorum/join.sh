@@ -1,1 +1,0 @@
-own text 951f4384f7da

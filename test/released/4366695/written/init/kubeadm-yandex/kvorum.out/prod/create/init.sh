@@ -1,1 +1,0 @@
-own text e74e5a2f3ae2

@@ -1,1 +1,0 @@
-own text 0a17e28a8137

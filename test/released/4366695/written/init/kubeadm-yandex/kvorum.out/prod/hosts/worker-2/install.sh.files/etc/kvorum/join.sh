@@ -1,1 +1,0 @@
-own text b79fe7960897

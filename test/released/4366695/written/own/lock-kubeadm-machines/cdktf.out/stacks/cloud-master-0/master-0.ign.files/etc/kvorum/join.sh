@@ -1,1 +1,0 @@
-own text c1fa90a4a4ba

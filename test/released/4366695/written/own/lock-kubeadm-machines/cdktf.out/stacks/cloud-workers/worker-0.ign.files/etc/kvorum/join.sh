@@ -1,1 +1,0 @@
-own text b7fb374f904e

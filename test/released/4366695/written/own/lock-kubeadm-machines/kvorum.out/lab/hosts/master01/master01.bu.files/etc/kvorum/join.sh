@@ -1,1 +1,0 @@
-own text f51fa083aacb

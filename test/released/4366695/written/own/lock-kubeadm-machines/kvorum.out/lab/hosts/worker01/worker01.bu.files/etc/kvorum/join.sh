@@ -1,1 +1,0 @@
-own text 1fb4b78de493

@@ -1,1 +1,0 @@
-own text 319a0ffadb2b

@@ -1,1 +1,0 @@
-own text 51749d53e0ea

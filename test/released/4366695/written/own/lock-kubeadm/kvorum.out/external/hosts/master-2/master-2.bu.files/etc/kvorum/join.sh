@@ -1,1 +1,0 @@
-own text c2556207e4db

@@ -1,1 +1,0 @@
-own text c15bc0470467

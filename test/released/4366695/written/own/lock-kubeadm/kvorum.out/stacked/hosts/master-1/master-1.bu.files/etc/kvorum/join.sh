@@ -1,1 +1,0 @@
-own text 11005b935afc

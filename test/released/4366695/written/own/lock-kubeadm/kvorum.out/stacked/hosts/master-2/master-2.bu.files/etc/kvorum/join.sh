@@ -1,1 +1,0 @@
-own text d0c88f9b205d

@@ -1,1 +1,0 @@
-own text 86c2f765826a

@@ -1,1 +1,0 @@
-own text 7190ce656dd0

@@ -1,4 +1,0 @@
-import * as exported from 'kvorum/kubeadm';
-export type { Kubeadm, ApiServerFile, EtcdClientSecrets, KubeadmExtraArgs, KubeadmProps, NodeFailure, ClusterNetwork, ClusterNetworkOptions, NoClusterNetworkOptions, KubeSchedulerConfiguration, ComponentArgument, ComponentVolume, KubeadmSchedulerExtender, KubeSchedulerConfigurationProps, ManagedResource, KubeadmFeatureGate, KubernetesVersion, ClusterSecrets, CertificateAuthority, ServiceAccountKeys, ContainerRuntime, ContainerdOptions, ContainerRuntimeOptions, CrioOptions, RegistryMirror, RuntimeProxy, KubernetesPrograms, KubernetesDownloadProps, KubernetesProgramHashes, KubernetesSysextProps } from 'kvorum/kubeadm';
-
-console.log(["ClusterNetwork","ClusterSecrets","ContainerRuntime","KubeSchedulerConfiguration","Kubeadm","KubernetesPrograms","KubernetesVersion"].filter((name) => !(name in exported)));

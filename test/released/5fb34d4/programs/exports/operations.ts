@@ -1,4 +1,0 @@
-import * as exported from 'kvorum/operations';
-export type { ClusterShape, DeckhousePlatform, DeckhouseShapeProps, EtcdPlaces, ExternalEtcdShapeProps, KubeadmShapeProps, ShapeHost, Lock, ClusterChanges, CHANGES, Change, ChangeEffect, ChangeFinding, Acceptance, ClusterRecord, RecordedField, RecordedHost, Operation, AdoptNodesProps, ChangeEtcdServersProps, RebuildMastersProps, RemoveNodesProps, ReplaceMasterProps, ScaleMastersProps, UpgradeDeckhouseProps, UpgradeEtcdProps, UpgradeKubernetesProps, PolicyOnMasters, ReconfigureControlPlaneProps, Observed, Plan, Refusal, CommandPlace, QuorumLine, RunbookCommand, RunbookCopy, RunbookLanguage, RunbookText, Step, Effect, UpgradedPart, filesOf, runbooksOf, RunbookFile } from 'kvorum/operations';
-
-console.log(["CHANGES","ClusterChanges","ClusterShape","Lock","Operation","Plan","filesOf","runbooksOf"].filter((name) => !(name in exported)));

@@ -1,4 +1,0 @@
-// fails
-import { ClusterSecrets } from 'kvorum/kubeadm';
-
-ClusterSecrets.fromEnv('my-lab');

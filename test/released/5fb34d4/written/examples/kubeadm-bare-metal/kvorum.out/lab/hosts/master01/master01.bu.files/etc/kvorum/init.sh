@@ -1,1 +1,0 @@
-own text a7656cbf62e4

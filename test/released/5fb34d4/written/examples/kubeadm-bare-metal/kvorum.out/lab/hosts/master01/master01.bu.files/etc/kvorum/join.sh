@@ -1,1 +1,0 @@
-own text b6b4af2458f3

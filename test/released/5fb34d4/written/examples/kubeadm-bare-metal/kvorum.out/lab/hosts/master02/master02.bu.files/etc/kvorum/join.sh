@@ -1,1 +1,0 @@
-own text da78d265d210

@@ -1,1 +1,0 @@
-own text b5316b2af0cb

@@ -1,1 +1,0 @@
-own text 0ed667dadc10

@@ -1,1 +1,0 @@
-own text b04848dfe7f8

@@ -1,1 +1,0 @@
-own text 421c081b46dc

@@ -1,1 +1,0 @@
-own text 1aa319bd441d

@@ -1,1 +1,0 @@
-own text 821f3cd56904

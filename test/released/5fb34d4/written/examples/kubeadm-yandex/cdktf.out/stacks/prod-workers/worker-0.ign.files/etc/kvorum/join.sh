@@ -1,1 +1,0 @@
-own text eebff0219e37

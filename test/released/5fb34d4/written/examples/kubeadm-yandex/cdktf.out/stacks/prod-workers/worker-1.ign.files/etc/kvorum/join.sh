@@ -1,1 +1,0 @@
-own text ce701250ed29

@@ -1,1 +1,0 @@
-own text f7b58b0c5fb1

@@ -1,1 +1,0 @@
-own text 2031cc5d65f4

@@ -1,1 +1,0 @@
-own text a8918a0ec895

@@ -1,1 +1,0 @@
-own text 18933ea3b8c1

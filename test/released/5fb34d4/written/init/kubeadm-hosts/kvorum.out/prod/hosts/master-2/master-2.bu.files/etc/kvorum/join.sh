@@ -1,1 +1,0 @@
-own text e0f1facbb4dd

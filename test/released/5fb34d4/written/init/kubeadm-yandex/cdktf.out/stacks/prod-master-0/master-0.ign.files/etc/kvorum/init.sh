@@ -1,1 +1,0 @@
-own text a628c0cd7edd

@@ -1,1 +1,0 @@
-own text f04075ae7808

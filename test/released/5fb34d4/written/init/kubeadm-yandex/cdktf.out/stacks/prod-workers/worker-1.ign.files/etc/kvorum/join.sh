@@ -1,1 +1,0 @@
-own text 04c0fafd6787

@@ -1,1 +1,0 @@
-own text a41d33d8204e

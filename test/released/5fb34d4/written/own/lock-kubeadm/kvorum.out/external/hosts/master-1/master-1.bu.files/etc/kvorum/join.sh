@@ -1,1 +1,0 @@
-own text 9aabb6748bd2

@@ -1,1 +1,0 @@
-own text 70f100f3c8e3

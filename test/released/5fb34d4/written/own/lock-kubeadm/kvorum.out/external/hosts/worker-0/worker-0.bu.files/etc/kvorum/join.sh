@@ -1,1 +1,0 @@
-own text 44ac5c0cf311

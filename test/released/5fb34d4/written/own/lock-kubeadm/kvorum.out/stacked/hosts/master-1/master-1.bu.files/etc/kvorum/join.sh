@@ -1,1 +1,0 @@
-own text 3102257e25fe

@@ -1,1 +1,0 @@
-own text 1d5de8293961

@@ -1,1 +1,0 @@
-own text 1348fde5cb9b

@@ -1,1 +1,0 @@
-own text 02fe4ee271b3

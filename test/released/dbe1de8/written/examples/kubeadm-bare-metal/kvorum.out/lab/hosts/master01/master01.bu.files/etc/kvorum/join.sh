@@ -1,1 +1,0 @@
-own text ca58893eb678

@@ -1,1 +1,0 @@
-own text 76334dacf24b

@@ -1,1 +1,0 @@
-own text 8b4fe78028e0

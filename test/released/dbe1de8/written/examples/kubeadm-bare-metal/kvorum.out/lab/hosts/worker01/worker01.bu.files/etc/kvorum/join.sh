@@ -1,1 +1,0 @@
-own text c5b5b82d9dd1

@@ -1,1 +1,0 @@
-own text 1ba1392a998a

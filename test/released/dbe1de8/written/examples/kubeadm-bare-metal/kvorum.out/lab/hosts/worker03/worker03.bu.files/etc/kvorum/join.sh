@@ -1,1 +1,0 @@
-own text bb160e9d0ea0

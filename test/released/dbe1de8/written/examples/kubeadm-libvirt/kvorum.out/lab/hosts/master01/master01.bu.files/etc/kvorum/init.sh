@@ -1,1 +1,0 @@
-own text 9ebad9ab820b

@@ -1,1 +1,0 @@
-own text ead3325fee2f

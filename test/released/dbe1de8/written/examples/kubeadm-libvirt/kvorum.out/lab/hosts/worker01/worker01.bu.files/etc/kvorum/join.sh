@@ -1,1 +1,0 @@
-own text e36b73c85c81

@@ -1,1 +1,0 @@
-own text 1e444eb16af9

@@ -1,1 +1,0 @@
-own text 59d29cecc267

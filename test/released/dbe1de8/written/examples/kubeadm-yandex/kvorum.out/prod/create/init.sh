@@ -1,1 +1,0 @@
-own text 74cdf597bd41

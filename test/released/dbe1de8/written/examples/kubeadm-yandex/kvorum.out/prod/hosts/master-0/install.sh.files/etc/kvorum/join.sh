@@ -1,1 +1,0 @@
-own text d53e2bca92a6

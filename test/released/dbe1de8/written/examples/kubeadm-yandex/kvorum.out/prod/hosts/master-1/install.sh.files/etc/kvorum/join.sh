@@ -1,1 +1,0 @@
-own text b285a2d0950d

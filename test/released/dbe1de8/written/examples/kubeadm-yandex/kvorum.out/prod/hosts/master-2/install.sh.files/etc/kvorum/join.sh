@@ -1,1 +1,0 @@
-own text 39dc8bbd7a90

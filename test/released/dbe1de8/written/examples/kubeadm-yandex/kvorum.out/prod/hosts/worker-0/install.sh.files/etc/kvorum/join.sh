@@ -1,1 +1,0 @@
-own text f1f2f10a2c63

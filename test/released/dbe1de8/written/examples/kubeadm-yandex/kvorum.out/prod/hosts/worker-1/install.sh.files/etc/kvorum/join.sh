@@ -1,1 +1,0 @@
-own text 132fdfa53945

@@ -1,1 +1,0 @@
-own text cf5ec5c4ab89

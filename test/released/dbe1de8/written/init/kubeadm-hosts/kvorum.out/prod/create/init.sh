@@ -1,1 +1,0 @@
-own text 149fd15c2690

@@ -1,1 +1,0 @@
-own text 426b3c5bbf69

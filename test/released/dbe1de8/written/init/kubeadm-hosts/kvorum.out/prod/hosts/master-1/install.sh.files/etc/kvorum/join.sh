@@ -1,1 +1,0 @@
-own text b248dbb962fb

@@ -1,1 +1,0 @@
-own text 2b467555aa8c

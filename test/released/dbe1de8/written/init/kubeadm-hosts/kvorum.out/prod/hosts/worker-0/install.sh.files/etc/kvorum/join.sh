@@ -1,1 +1,0 @@
-own text b3ab6218c9dd

@@ -1,1 +1,0 @@
-own text 6f04293a1fba

@@ -1,1 +1,0 @@
-own text 5ca9a26787fb

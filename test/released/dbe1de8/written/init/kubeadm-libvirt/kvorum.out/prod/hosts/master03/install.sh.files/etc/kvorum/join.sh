@@ -1,1 +1,0 @@
-own text d344b7c7725d

@@ -1,1 +1,0 @@
-own text 87db512d0454

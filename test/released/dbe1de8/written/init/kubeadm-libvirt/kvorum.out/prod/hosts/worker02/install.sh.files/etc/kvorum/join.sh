@@ -1,1 +1,0 @@
-own text bcd9e22915e3

@@ -1,1 +1,0 @@
-own text a269573d8bd5

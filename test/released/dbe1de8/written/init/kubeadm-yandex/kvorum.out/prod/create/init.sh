@@ -1,1 +1,0 @@
-own text 3050bf9e91c7

@@ -1,1 +1,0 @@
-own text 4e777f4c38ba

@@ -1,1 +1,0 @@
-own text 131a3ca39677

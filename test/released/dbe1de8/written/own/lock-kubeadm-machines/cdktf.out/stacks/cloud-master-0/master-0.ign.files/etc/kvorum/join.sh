@@ -1,1 +1,0 @@
-own text e1aa6f72c4d1

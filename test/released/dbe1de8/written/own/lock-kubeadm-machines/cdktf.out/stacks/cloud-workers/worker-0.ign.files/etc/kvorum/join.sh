@@ -1,1 +1,0 @@
-own text 5d4e6fe22764

@@ -1,1 +1,0 @@
-own text 02279c3c985d

@@ -1,1 +1,0 @@
-own text d9bb8100877d

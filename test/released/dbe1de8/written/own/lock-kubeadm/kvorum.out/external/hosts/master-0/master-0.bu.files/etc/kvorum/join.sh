@@ -1,1 +1,0 @@
-own text ec67ddd598e8

@@ -1,1 +1,0 @@
-own text 4bc25f89e9a8

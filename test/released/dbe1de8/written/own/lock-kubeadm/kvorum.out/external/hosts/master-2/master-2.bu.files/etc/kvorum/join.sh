@@ -1,1 +1,0 @@
-own text f6ee5f1f6b2a

@@ -1,1 +1,0 @@
-own text b60d6c0ef449

@@ -1,1 +1,0 @@
-own text fcba16c8cb05

@@ -1,1 +1,0 @@
-own text c69232058d9b

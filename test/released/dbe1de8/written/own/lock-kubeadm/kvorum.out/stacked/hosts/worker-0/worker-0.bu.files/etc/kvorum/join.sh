@@ -1,1 +1,0 @@
-own text 0e541e70f69a

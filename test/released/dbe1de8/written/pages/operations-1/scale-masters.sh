@@ -1,1 +1,0 @@
-own text 0d62d29762db
