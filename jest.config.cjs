@@ -1,11 +1,16 @@
+// Node can require these ES modules, but jest cannot.
+const ES_MODULES = ['fast-check', 'pure-rand', '@peculiar', 'asn1js'].join('|');
+
 const shared = {
   testEnvironment: '<rootDir>/test/support/quiet-environment.cjs',
   runtime: '<rootDir>/test/support/caching-runtime.cjs',
   setupFiles: ['<rootDir>/test/support/no-terminal.cjs'],
   transform: {
-    '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' } } }],
+    '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'esnext', parser: { syntax: 'typescript' } } }],
+    [`/node_modules/(?:${ES_MODULES})/.+\\.js$`]: ['@swc/jest', { jsc: { target: 'esnext' } }],
     '^.+\\.sh$': '<rootDir>/test/support/shell-file.cjs',
   },
+  transformIgnorePatterns: [`/node_modules/(?!(?:${ES_MODULES})/)`],
   setupFilesAfterEnv: ['<rootDir>/test/support/patience.ts'],
   moduleNameMapper: { '^kvorum$': '<rootDir>/lib/index.ts', '^kvorum/(.*)$': '<rootDir>/lib/$1/index.ts' },
 };

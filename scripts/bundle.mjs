@@ -24,11 +24,11 @@ try {
 }
 `;
 
-// Node 22 and later can keep what they have compiled. In the temporary folder, which is the default, other users could replace it.
+// Node keeps what it has compiled. In the temporary folder, which is the default, other users could replace it.
 const COMMAND = `#!/usr/bin/env node
 "use strict";
 const modules = /^.*[\\\\/]node_modules(?=[\\\\/])/.exec(__dirname);
-if (modules) require("node:module").enableCompileCache?.(modules[0] + "/.cache/kvorum");
+if (modules) require("node:module").enableCompileCache(modules[0] + "/.cache/kvorum");
 require("../bundle/kvorum.js").load["cli/start"]().start();
 `;
 
@@ -67,7 +67,7 @@ await build({
   bundle: true,
   format: 'cjs',
   platform: 'node',
-  target: 'node20',
+  target: 'node26',
   packages: 'external',
   // esbuild renames classes, and messages contain class names.
   keepNames: true,

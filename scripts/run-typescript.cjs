@@ -7,7 +7,7 @@ require.extensions['.ts'] = (module, filename) => {
     filename,
     sourceMaps: false,
     module: { type: 'commonjs' },
-    jsc: { parser: { syntax: 'typescript' }, target: 'es2022' },
+    jsc: { parser: { syntax: 'typescript' }, target: 'esnext' },
   });
   module._compile(code, filename);
 };

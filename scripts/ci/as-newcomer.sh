@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command in a copy of this checkout as a newcomer would: without root or the shared data, in a folder with a space
-# in its name, and with only Node 24, npm, git and Debian's required packages on the PATH. Run it as root, after npm ci.
+# in its name, and with only Node, npm, git and Debian's required packages on the PATH. Run it as root, after npm ci.
 #
 #   scripts/ci/as-newcomer.sh npm test     KVORUM_NODE names another node binary
 set -euo pipefail
@@ -13,7 +13,6 @@ fi
 shift
 cd "$(dirname "$0")/../.."
 source scripts/ci/environment.sh
-[ -n "${KVORUM_NODE:-}" ] || scripts/judges.sh node-24
 umask 022
 
 # Jest's transform cache depends on the path, so all runs use the same one. commands.cjs has it too.
@@ -35,7 +34,7 @@ dpkg-query --show --showformat '${binary:Package} ${Priority} ${Essential}\n' |
   sed -nE 's,^(/usr)?/bin/,/bin/,p' | sort -u | xargs ln -s -t "$work/bin"
 ln -s mawk "$work/bin/awk"
 # Node and npm may be in root's home folder, which other users cannot read.
-cp -L "${KVORUM_NODE:-$KVORUM_JUDGES/bin/node-24}" "$work/bin/node"
+cp -L "${KVORUM_NODE:-$(command -v node)}" "$work/bin/node"
 cp -r "$(dirname "$(realpath "$(command -v npm)")")/.." "$work/npm"
 for name in npm npx; do ln -s "../npm/bin/$name-cli.js" "$work/bin/$name"; done
 

@@ -6,7 +6,7 @@ import { inspect } from 'node:util';
 
 import { ApiObject, Chart, JsonPatch, Lazy, YamlOutputType } from 'cdk8s';
 import { TerraformStack } from 'cdktf';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { ClusterApp } from '../../lib/app';
 import { defineFinding, FileContent, Findings, OutputFile, renderedManifest, SecretValue } from '../../lib/core';

@@ -1,7 +1,7 @@
 import type { App } from 'cdk8s';
 import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A program in a form that can be run under any app: what stands where, and what depends on what. */
 export interface Program {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { firstCovering } from '../../lib/audit/lint/earlier-rules';
 import { resourceMatches } from '../../lib/audit/match';

@@ -1,5 +1,5 @@
 /** Whatever differs in the output of a program has a row in the plan, and the input that delivers a row has changed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AuditPolicy } from 'kvorum/audit';
 import type { RenderedFile } from 'kvorum';
 import { ClusterApp, Findings, SecretValue } from 'kvorum';

@@ -1,5 +1,5 @@
 import { ApiObject } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { MultiMasterCluster } from 'kvorum';
 import { NodeGroup } from 'kvorum/deckhouse';
 

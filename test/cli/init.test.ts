@@ -5,7 +5,6 @@ import { SSH_KEY_PLACEHOLDER } from 'kvorum';
 
 import { init } from '../../lib/cli/commands/init';
 import { packageVersion } from '../../lib/tools/package-manifest';
-import { terraformPackages } from '../../lib/tools/scaffold/project-files';
 import type { Ask } from '../../lib/tools/system/question';
 import { freshFolder, textsBelow } from '../support/folders';
 import { kvorum } from './kvorum';
@@ -170,13 +169,4 @@ it('chooses kubeadm for machines on libvirt, with a hypervisor for each master',
   const program = readFileSync(at('new/cluster.ts'), 'utf8');
   expect(program).toMatch(/new Kubeadm[^]*new LibvirtHosts/);
   expect(program.match(/qemu\+ssh:/g)).toHaveLength(5);
-});
-
-it.each([
-  ['20.19.0', 'archived'],
-  ['22.18.0', 'archived'],
-  ['22.19.0', 'npm:cdktn@^0.24.0'],
-  ['24.0.0', 'npm:cdktn@^0.24.0'],
-])("on Node %s, a new program's cdktf is %s", (node, version) => {
-  expect(terraformPackages(node, { cdktf: 'archived' }).cdktf).toBe(version);
 });

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { Change } from '../../lib/changes/change';
 import { formatRows } from '../../lib/changes/change-report';

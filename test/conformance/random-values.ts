@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { AnyField, AnySchema, ObjectSchema, StringSchema } from '../../lib/core/schema/schema';
 import type { DeckhouseRelease } from '../../lib/deckhouse/release';

@@ -118,8 +118,7 @@ export type Judge =
   | 'cdk8s'
   | 'cdktf'
   | 'cdktn'
-  | 'tsc'
-  | 'node-24';
+  | 'tsc';
 
 /** The name under which scripts/judges.sh knows a program, where it is not the program's own. */
 const componentOf: Partial<Record<Judge, string>> = {

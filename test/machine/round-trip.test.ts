@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClusterApp, FileContent } from 'kvorum';
 import { Butane, MachineConfig, MachineOs } from 'kvorum/machine';
 import type { FcosImageOptions } from 'kvorum/machine';

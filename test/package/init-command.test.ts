@@ -41,9 +41,7 @@ it.each([['CommonJS', 'commonjs', []] as const, ...(AT_LENGTH ? [['ES modules', 
     expect(said).toEqual(['install', 'run preview', 'test']);
     expect(npm('run', 'preview')).toMatchObject({ status: 0 });
     expect(readFileSync(inFolder(type, 'preview/dist/prod.k8s.yaml'), 'utf8')).toContain('kind: NodeGroup');
-    // From Node 22 on.
-    const { stdout: canCache } = run('node', ['-p', "'enableCompileCache' in require('node:module')"], repo.folder);
-    expect(existsSync(inFolder(type, 'node_modules/.cache/compiled'))).toBe(canCache === 'true\n');
+    expect(existsSync(inFolder(type, 'node_modules/.cache/compiled'))).toBe(true);
     const tested = npm('test');
     expect(tested).toMatchObject({ status: 0, stderr: expect.stringMatching(/^Tests: +4 passed, 4 total$/m) });
 

@@ -9,8 +9,6 @@ const { default: Runtime } = require(require.resolve('jest-runtime', ofJest));
 
 // V8 would drop the bytecode of functions that the last few files did not call.
 setFlagsFromString('--no-flush-bytecode');
-// Optimized code is lost with the context, so only very hot functions are worth it. Later versions of V8 lack this flag.
-if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1500000');
 
 // In a context, each use of a global calls into Node, while a constant costs nothing. Tests replace Date and RegExp, so those stay.
 const CONSTANT_GLOBALS = new Script(

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { ApiObject, Chart, YamlOutputType } from 'cdk8s';
 import { Construct } from 'constructs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { loadAll } from 'js-yaml';
 import type { MultiMasterCluster } from 'kvorum';
 import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';

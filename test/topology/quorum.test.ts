@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated } from '../../lib/topology';
 import { runs } from '../support/seed';

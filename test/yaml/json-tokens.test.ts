@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { JsonProblem } from '../../lib/yaml/json-tokens';
 import { DEEPEST_JSON, JsonTokens, NotJson } from '../../lib/yaml/json-tokens';

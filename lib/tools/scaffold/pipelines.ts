@@ -47,7 +47,7 @@ const indented = (lines: readonly string[], width: number): string =>
 const GITLAB = `# Shows what a merge request changes: in the running clusters (plan.txt), and in all files but the runbooks (output.diff).
 # It needs no secrets.
 synth:
-  image: node:22
+  image: node:26
   script:
     - npm ci
     - npx tsc
@@ -70,7 +70,7 @@ ${indented(COMPARISON, 6)}    - npm test
 # Records in the lock what was applied. Start it after each apply. If a job of this pipeline applies, name that job in
 # \`needs\`, and remove \`when: manual\`.
 accept:
-  image: node:22
+  image: node:26
   resource_group: kvorum-accept
   variables: { BRANCH: $CI_DEFAULT_BRANCH }
   script:
@@ -94,7 +94,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { ref: '\${{ github.base_ref }}', path: .base }
       - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm ci && npx tsc
       - run: mkdir -p .base/preview; (cd .base && npm ci && npx tsc && node main.js --preview) || true
       - run: |
@@ -120,7 +120,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+        with: { node-version: 26 }
       - run: npm ci
       - run: npx --no kvorum accept --ordinary
       - run: |

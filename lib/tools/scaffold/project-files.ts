@@ -42,12 +42,11 @@ cluster(app);
 app.synth();
 `;
 
-// The Node 20 types lack this function. Its default folder is in /tmp, where other users could plant code.
-const COMPILE_CACHE = `import * as nodeModule from 'node:module';
+// The default folder is in /tmp, where other users could plant code.
+const COMPILE_CACHE = `import { enableCompileCache } from 'node:module';
 
-// Node 22 and later can keep compiled code for the next run, which then starts sooner.
-const { enableCompileCache } = nodeModule as { enableCompileCache?: (folder: string) => void };
-enableCompileCache?.('node_modules/.cache/compiled');
+// Node keeps compiled code for the next run, which then starts sooner.
+enableCompileCache('node_modules/.cache/compiled');
 `;
 
 /** The test that every program gets. */
@@ -73,7 +72,7 @@ test.each(['create', 'update', 'delete'])('requests to %s a Secret are logged wi
 
 const TSCONFIG = `{
   "compilerOptions": {
-    "target": "es2022",
+    "target": "es2025",
     "module": "nodenext",
     "types": ["node", "jest"],
     "strict": true,
@@ -121,17 +120,18 @@ function renderNpmrc({ kvorum = '' }: Versions): string {
   return kvorum.startsWith('git') ? NO_DOWNLOADS + ALLOW_GIT : NO_DOWNLOADS;
 }
 
+/** cdktn succeeds the archived cdktf, under whose name the library's types import it. It does not accept constructs 10.8. */
+const TERRAFORM_PACKAGES: Versions = { cdktf: 'npm:cdktn@^0.24.0', constructs: '~10.7.2' };
+
 function packageJson({ name, distribution, infrastructure, esm }: Choices, versions: Versions): string {
   const pick = (...names: readonly string[]): Versions =>
     Object.fromEntries([...names].sort().map((key) => [key, versions[key] ?? '*']));
-  const stacks =
-    distribution === 'kubeadm' && infrastructure === 'yandex'
-      ? terraformPackages(process.versions.node, pick('cdktf'))
-      : {};
+  const stacks = distribution === 'kubeadm' && infrastructure === 'yandex' ? TERRAFORM_PACKAGES : {};
   const jest = esm ? 'node --experimental-vm-modules node_modules/jest/bin/jest.js' : 'jest';
   const content = {
     name,
     private: true,
+    engines: { node: '>=26' },
     type: esm ? 'module' : 'commonjs',
     scripts: {
       preview: 'tsc && node --enable-source-maps main.js --preview',
@@ -144,13 +144,4 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
     jest: { testMatch: ['<rootDir>/*.test.js'], transform: {}, modulePathIgnorePatterns: ['<rootDir>/.base/'] },
   };
   return `${JSON.stringify(content, undefined, 2)}\n`;
-}
-
-/**
- * The packages for Terraform stacks: cdktn if its command runs on this Node, otherwise the archived cdktf. cdktn is
- * installed under the name cdktf, which the library's types import. cdktn does not accept constructs 10.8.
- */
-export function terraformPackages(node: string, cdktf: Versions): Versions {
-  const [major = 0, minor = 0] = node.split('.').map(Number);
-  return major > 22 || (major === 22 && minor >= 19) ? { cdktf: 'npm:cdktn@^0.24.0', constructs: '~10.7.2' } : cdktf;
 }

@@ -26,7 +26,7 @@ const VENDOR_ROW = '| `vendor/` | the kvorum package, which `npm install` reads.
 export function renderReadme(choices: Choices, isVendored: boolean): string {
   return `# ${choices.name}
 
-This program generates the files from which the cluster is built. Use Node 22 or 24; Node 20.19 also works.
+This program generates the files from which the cluster is built. Use Node 26 or later.
 Run \`npm install\` first, and commit \`package-lock.json\`.
 
 | command | what it does |
@@ -42,7 +42,7 @@ Run \`npm install\` first, and commit \`package-lock.json\`.
 |---|---|
 | \`cluster.ts\` | the cluster: names, addresses, versions. Replace the example values with yours |
 | \`main.ts\` | runs the synth |
-| \`compile-cache.ts\` | makes it start faster on Node 22 and later |
+| \`compile-cache.ts\` | makes it start faster |
 ${isVendored ? VENDOR_ROW : ''}| \`dist/\` | manifests, for kubectl or GitOps; \`*-secrets.k8s.yaml\` contain secrets |
 | \`kvorum.out/\` | files of installers and machines, and \`report.json\` with the list of files and the warnings |
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { AppProps, IResolver, ResolutionContext } from 'cdk8s';
 import { ApiObject, App, Chart, Duration, JsonPatch, Lazy, Testing, YamlOutputType } from 'cdk8s';
 import { Construct, DependencyGroup } from 'constructs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { ClusterApp } from '../../../lib/app';
 import { KvorumError } from '../../../lib/core';

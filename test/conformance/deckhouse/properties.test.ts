@@ -1,5 +1,5 @@
 import { Chart } from 'cdk8s';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClusterApp, Findings, SecretValue } from 'kvorum';
 import type { KvorumError } from 'kvorum';
 import { findingTypes, isAcknowledgeable } from 'kvorum/core';

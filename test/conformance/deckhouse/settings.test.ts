@@ -1,5 +1,5 @@
 /** Our verdicts on module settings, compared with those of Deckhouse's own validator. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { Diagnostic } from '../../../lib/core/errors/diagnostic';
 import { isAcknowledgeable } from '../../../lib/core/errors/finding-type';

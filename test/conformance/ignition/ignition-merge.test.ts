@@ -1,5 +1,5 @@
 /** Pairs of configs: merged as Ignition merges them, whatever the specs of the two. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { Ignition } from '../../../lib/machine/ignition/ignition';
 import { IgnitionJudge, ignitionJudges } from '../../judges/machine/ignition';

@@ -1,5 +1,5 @@
 /** Random Ignition configs, made from the library's own tables: every field of a spec, with right and wrong values. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import type { DialectField, DialectStruct } from '../../../lib/machine/schema/dialect-struct';
 import { rootStruct } from '../../../lib/machine/schema/dialect-struct';

@@ -1,5 +1,5 @@
 /** Ready configs of Ignition: we take and refuse what Ignition takes and refuses, and say the same of it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { Ignition } from '../../../lib/machine/ignition/ignition';
 import { IgnitionJudge, ignitionJudges, type IgnitionVerdict } from '../../judges/machine/ignition';

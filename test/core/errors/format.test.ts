@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { SecretValue } from '../../../lib/core';
 import { findClosest, propertyPath, show, typeName } from '../../../lib/core/errors/format';

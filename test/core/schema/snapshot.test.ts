@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Lazy } from 'cdk8s';
 
 import { SecretValue } from '../../../lib/core';

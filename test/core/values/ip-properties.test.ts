@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { Cidr, Ipv4 } from '../../../lib/core';
 import { runs } from '../../support/seed';

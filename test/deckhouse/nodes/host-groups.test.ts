@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { ClusterApp, ExistingHosts, KvorumError, MultiMasterCluster, SecretValue } from 'kvorum';
 import type { ExistingHostsProps, HostGroup } from 'kvorum';
 import type { AddNodeGroupOptions, DeckhouseProps } from 'kvorum/deckhouse';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 import { ExistingObjects } from '../../../lib/deckhouse/existing-objects';
 import type { LabelSelector } from '../../../lib/deckhouse/kinds/node-group-instances';

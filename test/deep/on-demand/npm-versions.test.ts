@@ -1,12 +1,12 @@
 /** The installation commands of the README, and the programs that they create, with each supported major version of npm. */
-import { copyFileSync, existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, delimiter, join } from 'node:path';
 
 import { load } from 'js-yaml';
 
 import { blocksOf } from '../../docs/page';
 import { MASTER_NODES, PLATFORM, put, stream } from '../../existing/samples';
-import { describeConformance, judge } from '../../judges/shared';
+import { describeConformance } from '../../judges/shared';
 import { checkout, packedArchive, run } from '../../package/built';
 import { commitCheckout } from '../../package/git-snapshot';
 import { newFolder, removeFolder } from '../../support/folders';
@@ -14,17 +14,15 @@ import { newFolder, removeFolder } from '../../support/folders';
 // Each installation from git installs the tools of the checkout and compiles it.
 jest.setTimeout(1_800_000);
 
-const NPM_VERSIONS = ['10.9.11', '11.21.3', '12.2.3'];
+const NPM_VERSIONS = ['11.21.3', '12.2.3'];
 const COMMIT = 'git init -q && git add -A && git -c user.name=test -c user.email=test@example.com commit -qm first';
 
 const readme = readFileSync(join(checkout, 'README.md'), 'utf8');
 
-describeConformance('npm', { judges: ['node-24'] }, () => {
+describeConformance('npm', {}, () => {
   let root: string;
   beforeAll(() => {
     root = newFolder();
-    mkdirSync(join(root, 'bin'));
-    symlinkSync(judge('node-24'), join(root, 'bin/node'));
     commitCheckout(join(root, 'kvorum.git'));
   });
   afterAll(() => removeFolder(root));
@@ -39,7 +37,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
       const inherited = Object.keys(process.env).filter((name) => /^npm_(?!config_registry$)/.test(name));
       return run('bash', ['-e', '-o', 'pipefail', '-c', script], at(folder), {
         ...Object.fromEntries(inherited.map((name) => [name, undefined])),
-        PATH: [at('tools/node_modules/.bin'), join(root, 'bin'), process.env.PATH].join(delimiter),
+        PATH: [at('tools/node_modules/.bin'), process.env.PATH].join(delimiter),
         npm_config_cache: join(root, 'cache'),
         CI: 'true',
         GITHUB_STEP_SUMMARY: at('summary'),

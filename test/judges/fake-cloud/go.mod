@@ -1,6 +1,6 @@
 module fakecloud
 
-go 1.24
+go 1.27
 
 // The versions that the provider 0.130.0 is built with.
 require (
