@@ -25,7 +25,7 @@ import { InstallerContainer } from '../../judges/deckhouse/installer-container';
 import type { Outcome } from '../../judges/run';
 import { run, until } from '../../judges/run';
 import { skipWithout } from '../../judges/shared';
-import { freshFolder, modeOf } from '../../support/folders';
+import { freshFolder, modeOf, textsBelow } from '../../support/folders';
 import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
 import { NODES, PROVIDER } from '../migrated-objects';
@@ -516,6 +516,26 @@ describe('the state of version 0.3.0', () => {
     keepState('prod-192.0.2.10', 'cache/3f9a1c77/uuid', 'cache/.dhctl-tmp-dir.lock');
     expect(await bootstrap()).toMatchObject(SUCCESS);
     expect(docker.lines('deeds')).toEqual(['continue']);
+  });
+
+  it.each([
+    ['interrupted', ['cache/3f9a1c77/uuid', 'cache/.dhctl-tmp-dir.lock']],
+    ['finished', ['finished']],
+  ])('is not changed by --check: %s', async (_, files) => {
+    synth();
+    keepState('prod-192.0.2.10', ...files);
+    docker.write('ready-replicas', '1');
+    docker.write('master-says', '');
+    const before = textsBelow(path('home'));
+    expect(await bootstrap({}, '--check')).toMatchObject(SUCCESS);
+    expect(textsBelow(path('home'))).toEqual(before);
+  });
+
+  it("is not assumed for today's state, whose dhctl has exited with 0 before it began", async () => {
+    await interrupt('1.76.4');
+    for (const name of ['image', 'cache/3f9a1c77/uuid']) rmSync(path(`home/.kvorum/dhctl/prod-192.0.2.10/${name}`));
+    expect(await bootstrap()).toMatchObject(SUCCESS);
+    expect(releasesRun()).toEqual(['1.76.4', '1.76.4']);
   });
 
   it("is finished if it has dhctl's tombstone", async () => {

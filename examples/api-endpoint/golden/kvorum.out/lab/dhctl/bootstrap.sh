@@ -734,26 +734,6 @@ is_deckhouse_running() {
   return 1
 }
 
-# An empty file `finished` only says that dhctl has exited with 0. Version 0.3.0 wrote it after an interruption, too.
-verify_finished() {
-  local cleanup="On $target, $clean_host"
-  if [ -s "$state/finished" ] || has_tombstone; then return; fi
-  if is_deckhouse_running; then
-    if [ "$mode" != --check ]; then echo 'Deckhouse was running' > "$state/finished"; fi
-    return
-  fi
-  if [ -n "$prefix" ]; then
-    cleanup="In the console of the cloud, delete the machines, disks, addresses and networks whose names start with $prefix"
-  fi
-  problems+=(
-    'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.'
-    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.'
-    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup."
-    "To install again after that, remove $state"
-  )
-  stop_on_problems
-}
-
 # Whether the first master of a finished installation has been reinstalled since.
 is_wiped() {
   [ -z "$prefix" ] && [ "$(run_ssh "$target" 'test -e /var/lib/bashible || test -e /etc/kubernetes || echo wiped' < /dev/null)" = wiped ]
@@ -772,21 +752,14 @@ check_not_created() {
   fi
 }
 
-read_exit_code() { status=$("${docker[@]}" wait "$container"); }
-# A container outlives a script that is killed. It is waited for, so that two dhctl never work at once.
+read_exit_code() { exit_code=$("${docker[@]}" wait "$container"); }
+# A container outlives a script that is killed. It is waited for, so that two dhctl never work at once. Sets exit_code if it has run.
 wait_for_container() {
   local status
   status=$("${docker[@]}" container inspect --format '{{.State.Status}}' "$container" 2> /dev/null) || return 0
   if [ "$status" = running ]; then echo "Waiting for the container of an earlier run. To watch it: ${docker[*]} logs --follow $container"; fi
   [[ $status =~ ^(running|exited|stopped)$ ]] || return 0
   with_progress "the container $container" read_exit_code || fail "cannot wait for the container $container"
-  # The signal that made dhctl delete its state may have stopped the script of version 0.3.0, too.
-  if [[ $status = 0 && -e $state && ! -e $state/own-mount ]] && ! has_begun && ! has_tombstone; then
-    touch "$state/finished"
-    verify_finished
-    echo 'dhctl has already created this cluster.'
-    exit
-  fi
 }
 remove_container() { "${docker[@]}" rm "$container" > /dev/null 2>&1 || true; }
 
@@ -809,17 +782,11 @@ release_has() {
 # image_has FIRST...: the program's release is used if the tag is not a version.
 image_has() { if [[ $image =~ :(v1\.[0-9]+\.[0-9]+) ]]; then release_has "${BASH_REMATCH[1]}" "$@"; else release_has "$version" "$@"; fi; }
 
-# Versions 0.3.0 and 0.4.0 recorded no image. They left their container, and used patch 0 by default.
-unrecorded_image() {
-  "${docker[@]}" container inspect --format '{{.Config.Image}}' "$container" 2> /dev/null | grep '[/:]' || echo "$repository/install:${version%.*}.0"
-}
-
 # Sets image. Another dhctl may not understand the state of an interrupted run, or the files that it has put on the masters.
 choose_image() {
   local first
   image=${KVORUM_INSTALLER_IMAGE:-$repository/install:$version}
   has_cached_work || return 0
-  if [ ! -s "$state/image" ]; then unrecorded_image > "$state/image"; fi
   first=$(< "$state/image")
   if [ -z "${KVORUM_INSTALLER_IMAGE-}" ]; then
     image=$first
@@ -839,8 +806,6 @@ run_dhctl() {
   mkdir -p "$state/cache"
   touch "$state/own-mount"
   echo "$image" > "$state/image.new" && mv "$state/image.new" "$state/image"
-  # Version 0.3.0 used the cache as the temporary directory, where a killed dhctl leaves its lock.
-  rm -f "$state/cache/.dhctl-tmp-dir.lock"
   if [ -n "$cluster_place" ]; then echo "$cluster_place" > "$state/place"; fi
   if image_has 1.77; then flags+=(--verbose); fi
   pass_variables "${!DHCTL_CLI_@}"
@@ -985,6 +950,47 @@ destroy() {
   echo "$cluster is destroyed."
 }
 
+# --- The state that older releases have left
+
+report_unproven_finish() {
+  local cleanup="On $target, $clean_host"
+  if [ -n "$prefix" ]; then
+    cleanup="In the console of the cloud, delete the machines, disks, addresses and networks whose names start with $prefix"
+  fi
+  problems+=(
+    'an earlier run has marked the installation as finished, but dhctl has left no proof of that, and Deckhouse does not answer.'
+    'If the cluster works, make it reachable (login in the program, or KUBECONFIG in a cloud), and run this again.'
+    "Otherwise dhctl was interrupted and has deleted its state, so it can neither continue nor abort. $cleanup."
+    "To install again after that, remove $state"
+  )
+  stop_on_problems
+}
+
+# Afterwards `finished` means that the cluster is complete, and an interrupted run has its `image`. --check needs only the first.
+migrate_state() {
+  local exit_code='' first
+  if [[ $mode != --check && -e $state && ! -e $state/finished ]] && [[ ! -e $state/own-mount || ! -s $state/image ]]; then
+    find_docker
+    stop_on_problems
+    wait_for_container
+    # Release 0.3.0 used the cache as the temporary directory. A killed dhctl leaves its lock there, and a signal empties it.
+    if [ ! -e "$state/own-mount" ]; then
+      rm -f "$state/cache/.dhctl-tmp-dir.lock"
+      if [ "$exit_code" = 0 ] && ! has_begun && ! has_tombstone; then touch "$state/finished"; fi
+    fi
+    # Releases 0.3.0 and 0.4.0 recorded no image. They left their container, and used patch 0 by default.
+    if has_cached_work && [ ! -s "$state/image" ]; then
+      first=$("${docker[@]}" container inspect --format '{{.Config.Image}}' "$container" 2> /dev/null | grep '[/:]') || true
+      echo "${first:-$repository/install:${version%.*}.0}" > "$state/image"
+    fi
+  fi
+  # An empty `finished` only says that dhctl has exited with 0. Release 0.3.0 wrote it after an interruption, too.
+  if [[ -e $state/finished && ! -s $state/finished ]] && ! has_tombstone; then
+    is_deckhouse_running || report_unproven_finish
+    if [ "$mode" != --check ]; then echo 'Deckhouse was running' > "$state/finished"; fi
+  fi
+}
+
 # --- Main
 
 mode=$*
@@ -994,8 +1000,8 @@ case $mode in
   --destroy) install_state=$state state=$destroy_state container+=.destroy ;;
   *) fail "$mode is not an option. --help lists them" ;;
 esac
+migrate_state
 if [ -e "$state/finished" ]; then
-  verify_finished
   if [ "$mode" = --abort ]; then reject_abort; fi
   if ! is_wiped; then
     echo "dhctl has already created this cluster. If it was destroyed since, remove $state${prefix:+ and $kept}"
