@@ -20,7 +20,7 @@ import type { IMachine, MachineConfigProps } from 'kvorum/machine';
 import { addDownloads } from '../../lib/machine/downloads/downloads';
 import { requestDownloads, requestProxy } from '../../lib/machine/installer/requests';
 import { skipWithout } from '../judges/shared';
-import { freshFolder, modeOf } from '../support/folders';
+import { freshFolder, modeOf, textsBelow } from '../support/folders';
 
 skipWithout({ linux: true });
 
@@ -43,7 +43,7 @@ function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigP
 function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, options = '') {
   const script = render(bind)[0]!
     .text.replace(
-      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS|LISTS|RECORDS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
+      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED|ORIGINS|ORIGINALS|USERS|SSH_KEYS|LISTS|RECORDS)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
       `${folder()}/`,
     )
     .replace(/ root root(?=\s)/g, ` ${owner.user} ${owner.group}`)
@@ -58,7 +58,7 @@ function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, o
     sync() { :; }
     export -f curl sync`;
   return spawnSync('bash', ['-s'], {
-    input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nread_origins\nput_files\nretire_old_files\n[ $mode = diff ] || record_installed_files`,
+    input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nread_state\nput_files\nretire_old_files\n[ $mode = diff ] || record_installed_files`,
     encoding: 'utf8',
     env: { PATH: process.env.PATH },
   });
@@ -214,6 +214,17 @@ describe('a file that leaves the program', () => {
     install('one');
     then();
     expect([without('install').stderr, text()]).toEqual(['', undefined]);
+  });
+
+  it('is listed by diff if kvorum 0.3 replaced it, and only install records its origin', () => {
+    addSystemFile();
+    install('one');
+    forgetOrigins();
+    const before = textsBelow(at('var'));
+    expect(without('diff')).toMatchObject({ stdout: `${at('config')}\n`, stderr: '' });
+    expect(textsBelow(at('var'))).toEqual(before);
+    install('one');
+    expect(readFileSync(at('var/lib/kvorum/file-origins'), 'utf8')).toBe(`replaced ${at('config')}\n`);
   });
 
   it('stays, and is reported, if kvorum 0.3 has lost its original', () => {

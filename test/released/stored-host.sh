@@ -5,7 +5,7 @@ getent() { if [ "${*: -1}" = group ]; then echo "sudo:x:27:$members"; else echo 
 gpasswd() { echo "$*" >> gpasswd.log; }
 runuser() { :; }
 parse_arguments install
-read_origins
+if declare -F read_state > /dev/null; then read_state; else read_origins; fi
 
 # The records have absolute paths. These fit any folder.
 deliver() {

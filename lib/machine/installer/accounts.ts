@@ -16,6 +16,15 @@ export function renderAccountCommands({ passwd }: ButaneConfig): readonly string
   ];
 }
 
+/** Renders the grants.sh calls that list the password and the groups of each user. */
+export function renderWantedGrants({ passwd }: ButaneConfig): readonly string[] {
+  return (passwd?.users ?? [])
+    .filter((user) => user.should_exist !== false)
+    .map(({ name, password_hash: hash = '', groups = [] }) =>
+      ['want_grants', quoteBashWord(name), singleQuote(hash), ...groups.map(quoteBashWord)].join(' '),
+    );
+}
+
 function renderGroup({ name, gid, system }: ButaneGroup): string {
   return `put_group ${quoteBashWord(name)} ${gid ?? "''"}${system === true ? ' --system' : ''}`;
 }
@@ -39,7 +48,7 @@ function renderUser(user: ButaneUser): readonly string[] {
   const needsHome = user.no_create_home === true && keys.length > 0;
   return [
     ...(needsHome ? [['require_home', name, user.home_dir ?? `/home/${name}`].map(quoteBashWord).join(' ')] : []),
-    ['record_grants', quoteBashWord(name), singleQuote(hash ?? ''), ...groups.map(quoteBashWord)].join(' '),
+    `record_grants ${quoteBashWord(name)}`,
     ['put_user', name, ...options, ...flags].map(quoteBashWord).join(' '),
     ...(hash === undefined ? [] : [`put_password ${quoteBashWord(name)} ${singleQuote(hash)}`]),
     ['put_ssh_keys', name, ...keys].map(quoteBashWord).join(' '),

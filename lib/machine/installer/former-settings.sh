@@ -71,7 +71,8 @@ warn_about_former_packages() {
 
 warn_about_former_hostname() {
   local file=/etc/hostname
-  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$ORIGINALS$file" ] || return 0
-  cmp -s $file "$ORIGINALS$file" ||
-    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$ORIGINALS$file")"
+  local original=${originals[$file]-}
+  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$original" ] || return 0
+  cmp -s $file "$original" ||
+    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$original")"
 }

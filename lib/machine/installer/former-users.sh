@@ -20,14 +20,8 @@ keep_sudo_rules() {
   [ -z "$rules" ] || put_text "$KEPT_RULES$1" 440 root root "$rules"
 }
 
-# has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
-has_other_login() { has_password "$1" || grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"; }
-
 # retire_user NAME: the account and its home folder stay.
 retire_user() {
-  read_grants "$1"
-  # Release 0.3.0 recorded only keys. An account that nobody else can use has its rights from the program.
-  if [ ! -e "$USERS/$1" ] && ! has_other_login "$1"; then grants[$1]='group sudo'; fi
   warn_about_unknown_grants "$1"
   revoke_grants "$1"
   put_ssh_keys "$1"
@@ -54,5 +48,5 @@ retire_users_except() {
     fi
     if getent passwd "$name" > /dev/null; then retire_user "$name"; fi
     [ "$mode" = diff ] || rm -f "$SSH_KEYS/$name" "$USERS/$name"
-  done < <(find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u)
+  done < <(recorded_users)
 }

@@ -4,10 +4,11 @@
 #   group NAME        the installer has put the user into this group
 #   found NAME        the program lists this group, but the user was in it already
 #   password DIGEST   the installer has set the password hash with this SHA-256 digest
-# A file of release 0.4.0 is empty, or has the line `sudo` if the program has ever listed that group.
 readonly USERS=/var/lib/kvorum/users
 # By user: what the program lists, and the lines of the user's file.
 declare -A wanted_groups=() wanted_passwords=() grants=()
+# By user: what the program does not list, but may have granted.
+declare -A unknown_groups=() unknown_passwords=()
 
 # The groups of a user in /etc/group, without the primary one.
 groups_of() { getent -s files group | awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }'; }
@@ -16,10 +17,19 @@ password_of() { getent shadow "$1" | cut -d : -f 2 || true; }
 has_password() { [[ $(password_of "$1") = [^\!*]* ]]; }
 # Locking a password puts `!` before its hash.
 password_digest() { printf '%s' "${1#!}" | sha256sum | cut -d ' ' -f 1; }
-has_grant() { grep -qxF "$2" <<< "${grants[$1]}"; }
-has_older_record() { [[ -e $USERS/$1 || -e $SSH_KEYS/$1 ]] && ! grep -qsx grants "$USERS/$1"; }
+has_grant() { grep -qxF "$2" <<< "${grants[$1]-}"; }
+recorded_users() { find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u; }
 
-read_grants() { grants[$1]=$(sed '/^grants$/d; s/^sudo$/group sudo/' "$USERS/$1" 2> /dev/null || true); }
+# want_grants USER HASH GROUP...: HASH may be empty.
+want_grants() {
+  is_selected /etc/passwd || return 0
+  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
+}
+
+read_grants() {
+  local name
+  for name in $(recorded_users) "${!wanted_groups[@]}"; do grants[$name]=$(grep -svx grants "$USERS/$name" || true); done
+}
 
 write_grants() {
   [ "$mode" = install ] || return 0
@@ -29,41 +39,27 @@ write_grants() {
   mv "$USERS.new" "$USERS/$1"
 }
 
-# has_unrecorded_grants USER: whether cloud-init or an earlier release has created the user from the program.
-has_unrecorded_grants() {
-  local created first_run
-  ! grep -qsx grants "$USERS/$1" || return 1
-  if ! has_older_record "$1"; then $has_own_user_data && [ ! -e "$INSTALLED" ]; return; fi
-  ! $has_own_user_data || return 0
-  created=$(stat -c %.3W "$(getent passwd "$1" | cut -d : -f 6)" 2> /dev/null) && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
-  [[ $created$first_run != *[^0-9.]* ]] && ((10#${first_run/./} > 0 && 10#${created/./} >= 10#${first_run/./}))
-}
+# has_grants_from_user_data USER: whether cloud-init has just created the user from the program.
+has_grants_from_user_data() { $has_own_user_data && [[ ! -e $INSTALLED && ! -e $USERS/$1 ]]; }
 
-# Earlier releases recorded neither passwords nor other groups than sudo.
 warn_about_unknown_grants() {
   local group start="the program does not give the user $1" why='It stays, because an earlier release has not recorded who'
-  has_older_record "$1" || return 0
-  for group in $(groups_of "$1"); do
-    has_grant "$1" "group $group" || has_grant "$1" "found $group" ||
-      warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
+  for group in ${unknown_groups[$1]-}; do
+    warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
   done
-  if [ -z "${wanted_passwords[$1]-}" ] && has_password "$1"; then
-    warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
-  fi
+  [ -z "${unknown_passwords[$1]-}" ] || warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
 }
 
-# record_grants USER HASH GROUP...: runs before the user gets them, so that an interrupted run forgets nothing. HASH may be empty.
+# record_grants USER: runs before the user gets them, so that an interrupted run forgets nothing.
 record_grants() {
   local group line
   is_selected /etc/passwd || return 0
-  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
-  read_grants "$1"
-  for group in "${@:3}"; do
-    if ! is_in_group "$1" "$group" || has_unrecorded_grants "$1"; then line="group $group"; else line="found $group"; fi
+  for group in ${wanted_groups[$1]}; do
+    if ! is_in_group "$1" "$group" || has_grants_from_user_data "$1"; then line="group $group"; else line="found $group"; fi
     has_grant "$1" "group $group" || grants[$1]=$(grep -vxF "found $group" <<< "${grants[$1]}" || true)$'\n'$line
   done
   line="password ${wanted_passwords[$1]}"
-  [ -z "$2" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
+  [ -z "${wanted_passwords[$1]}" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
   warn_about_unknown_grants "$1"
   write_grants "$1"
 }

@@ -6,6 +6,8 @@ readonly LOADED=/var/lib/kvorum/loaded-archives
 readonly PINNED=/var/lib/kvorum/pinned-images PIN_LABEL=io.cri-containerd.pinned
 # By the unit that loads them at the first boot. The paths have no spaces.
 declare -A archives=() image_stores=()
+# By unit: the archives whose images are loaded, but not pinned. Each has a space on both sides.
+declare -A unpinned_archives=()
 
 # add_archives UNIT STORE PATH...
 add_archives() { image_stores[$1]=$2 archives[$1]=${*:3}; }
@@ -36,13 +38,6 @@ import_and_pin() {
   done
 }
 
-# was_loaded_by_unit UNIT ARCHIVE: up to 0.4.0 only the unit loaded archives, and its mark is empty.
-was_loaded_by_unit() {
-  local file=/etc/systemd/system/$1 mark=/var/lib/${1%.service}.done
-  if has_changed "$file"; then file=$REPLACED$file; fi
-  [[ -e $mark && ! -s $mark && -e $file && $(< "$file") = *" $2"$'\n'* ]]
-}
-
 # load_archives UNIT
 load_archives() {
   local store=${image_stores[$1]} archive record stamp names
@@ -57,7 +52,7 @@ load_archives() {
         containerd) names=$(import_and_pin "$archive") ;;
         *) "$store" load --quiet --input "$archive" > /dev/null ;;
       esac || fail "cannot load the image archive $archive"
-    elif was_loaded_by_unit "$1" "$archive"; then
+    elif [[ ${unpinned_archives[$1]-} = *" $archive "* ]]; then
       warn "the image archive $archive is gone, so its images cannot be pinned"
     else
       fail "the image archive $archive does not exist: copy it to the host, or remove it from the program"

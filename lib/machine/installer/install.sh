@@ -32,6 +32,7 @@ only=() skip=() loose=() paths=() shows_entries=false entry=
 # @former_settings@
 # @images@
 # @quadlets@
+# @migrate_state@
 # @config@
 
 # @prelude@
@@ -296,6 +297,13 @@ keep_record() {
   trap 'ignore_login_proxy; bash /etc/kvorum/record.sh end' EXIT
 }
 
+read_state() {
+  choose_grants
+  read_origins
+  read_grants
+  migrate_state
+}
+
 parse_arguments() {
   local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries] [--wait=SECONDS]'
   mode=${1:-}
@@ -320,8 +328,8 @@ main() {
     take_lock /run/kvorum-install.lock $$ "$installer_lock_seconds" || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi
-  read_origins
   choose_alternatives
+  read_state
   protect_login
   # apt needs the program's certificates and proxy, and must not use a former proxy.
   put_mirror_access

@@ -4,7 +4,7 @@ import { defineFail, prelude } from '../../core/output/prelude';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneLink, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import accountOrigins from './account-origins.sh';
-import { renderAccountCommands } from './accounts';
+import { renderAccountCommands, renderWantedGrants } from './accounts';
 import accountFunctions from './accounts.sh';
 import { APT_PROXY_CONFIG, APT_PROXY_SCRIPT } from './apt-proxy';
 import { renderDiskCommands } from './disks';
@@ -15,6 +15,7 @@ import images from './images.sh';
 import source from './install.sh';
 import listedDownloads from './listed-downloads.sh';
 import login from './login.sh';
+import migrateState from './migrate-state.sh';
 import originals from './originals.sh';
 import quadlets from './quadlets.sh';
 import type { Alternative, InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
@@ -80,6 +81,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
     .replace('# @former_settings@', () => formerSettings)
     .replace('# @images@', () => images)
     .replace('# @quadlets@', () => quadlets)
+    .replace('# @migrate_state@', () => migrateState)
     .replace('@apt_proxy@', () => APT_PROXY_CONFIG)
     .replace('@title@', () => title)
     .replace('# @config@', () => lines.join('\n'));
@@ -169,6 +171,7 @@ function renderHostSetup(config: ButaneConfig): string {
     grants,
     formerUsers,
     login,
+    renderFunction('choose_grants', renderWantedGrants(config)),
     renderFunction('set_up_accounts', renderAccountCommands(config)),
     renderFunction('set_up_host', [...disks, 'set_up_accounts']),
   ].join('\n');

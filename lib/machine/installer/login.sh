@@ -49,11 +49,10 @@ stage_put_bytes() {
 }
 stage_retire_file() {
   matches "$1" /etc/sudoers '/etc/sudoers.d/*' || return 0
-  infer_origin "$1"
   if [ "${origins[$1]}" = created ]; then
     rm -f "$staging$1"
-  elif is_present "$ORIGINALS$1"; then
-    cp -aT --remove-destination "$ORIGINALS$1" "$staging$1"
+  elif is_present "${originals[$1]}"; then
+    cp -aT --remove-destination "${originals[$1]}" "$staging$1"
   fi
 }
 

@@ -6,24 +6,26 @@
 #   replaced    the system's file is in ORIGINALS
 #   unknown     the system may have had one, but there is no copy of it
 readonly ORIGINS=/var/lib/kvorum/file-origins ORIGINALS=/var/lib/kvorum/originals
-declare -A origins=()
+# By path: its origin and, if that is `replaced`, the file that has the original.
+declare -A origins=() originals=()
 
-# The files that an installer without ORIGINS has delivered are `unrecorded`.
 read_origins() {
   local line
-  while IFS= read -r line; do origins[$line]=unrecorded; done < <(grep -as '^/' "$INSTALLED")
-  while IFS= read -r line; do origins[${line#* }]=${line%% *}; done < <(grep -as '^[a-z]* /' "$ORIGINS")
+  while IFS= read -r line; do
+    origins[${line#* }]=${line%% *} originals[${line#* }]=$ORIGINALS${line#* }
+  done < <(grep -as '^[a-z]* /' "$ORIGINS")
 }
 
 # set_origin PATH ORIGIN [ORIGINAL]
 set_origin() {
   [ "${origins[$1]:-}" != "$2" ] || return 0
-  origins[$1]=$2
+  origins[$1]=$2 originals[$1]=${3-}
   [ "$mode" = install ] || return 0
   mkdir -p "${ORIGINS%/*}"
   if [ "$2" = replaced ]; then
     (umask 077 && mkdir -p "$ORIGINALS${1%/*}" && cp -aT --remove-destination "$3" "$ORIGINALS$1") || fail "cannot keep a copy of $1"
     [ -L "$3" ] || sync "$ORIGINALS$1"
+    originals[$1]=$ORIGINALS$1
   fi
   printf '%s %s\n' "$2" "$1" >> "$ORIGINS" || fail "cannot write to $ORIGINS"
   [ "$2" != replaced ] || sync "$ORIGINS"
@@ -39,32 +41,8 @@ is_addition() {
   matches "$1" '/etc/'{sudoers.d,systemd/system,systemd/\*.conf.d,sysctl.d,modules-load.d,containerd/certs.d}'/*' '/usr/local/share/ca-certificates/*'
 }
 
-# predates_installer PATH: whether it was last modified before the first run. Without birth times, the answer is no.
-predates_installer() {
-  local modified first_run
-  is_present "$1" && modified=$(stat -c %.3Y "$1") && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
-  [[ $modified$first_run != *[^0-9.]* ]] && ((10#${modified/./} < 10#${first_run/./}))
-}
-
-# infer_origin PATH: REPLACED has the previous version of an unrecorded file, which is the original until a second edit.
-infer_origin() {
-  [ "${origins[$1]:-}" = unrecorded ] || return 0
-  if is_own_file "$1" || [[ $1 = /etc/sudoers.d/* ]]; then
-    set_origin "$1" created
-  elif predates_installer "$REPLACED$1"; then
-    set_origin "$1" replaced "$REPLACED$1"
-  elif predates_installer "$1"; then
-    set_origin "$1" replaced "$1"
-  elif ! is_addition "$1" && { is_present "$REPLACED$1" || [ -L "$1" ]; }; then
-    set_origin "$1" unknown
-  else
-    set_origin "$1" created
-  fi
-}
-
 # keep_original PATH [COMMAND...]: records what the system has there before the first delivery. The command prints the new contents.
 keep_original() {
-  infer_origin "$1"
   [ "${origins[$1]:-untouched}" = untouched ] || return 0
   if is_own_file "$1"; then
     set_origin "$1" created
@@ -89,11 +67,10 @@ retire_unit() {
 
 retire_file() {
   if is_staging; then stage_retire_file "$@"; return; fi
-  if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
-  infer_origin "$1"
+  if [ "${origins[$1]}" = replaced ] && ! is_present "${originals[$1]}"; then set_origin "$1" unknown; fi
   if [ "${origins[$1]}" = replaced ]; then
     record_change "$1" || return 0
-    cp -aT --remove-destination "$ORIGINALS$1" "$1.kvorum-new"
+    cp -aT --remove-destination "${originals[$1]}" "$1.kvorum-new"
     [ -L "$1.kvorum-new" ] || sync "$1.kvorum-new"
     mv -T "$1.kvorum-new" "$1"
   elif is_present "$1" && [ "${origins[$1]}" = created ]; then

@@ -46,8 +46,8 @@ function onHost(parts: readonly IMachinePart[], lines: string) {
     ${installerOf(parts).replace(/\nmain .*\n$/, '\n')}
     install_packages() { echo "\${packages[*]}" >> ${at('packages')}; }
     udevadm() { [ "$*" = settle ]; }
-    install() { mode=install; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
-    compare() { mode=diff; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
+    install() { mode=install; read_state; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
+    compare() { mode=diff; read_state; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
     ${lines}`,
   );
   const { status, stdout, stderr } = spawnSync('unshare', ['--mount', '--net', 'bash', at('host.sh')], {
@@ -319,6 +319,20 @@ describeConformance("the installer's user setup", {}, () => {
         stderr: expect.stringMatching(warning),
       });
       expect(onHost(user(), `usermod -aG sudo kvorum-ops; install; ${RIGHTS}`).stdout).toContain('sudo');
+    });
+
+    it('keeps its record of kvorum 0.4 until an install', () => {
+      const RECORD = 'cat /var/lib/kvorum/users/kvorum-ops';
+      expect(onHost(admin, `install; ${AS_RELEASED}; compare; ${RECORD}`).stdout).toBe('sudo');
+      expect(onHost(admin, `install; ${RECORD}`).stdout).toMatch(/^grants\ngroup sudo\ngroup kvorum-team\npassword /);
+    });
+
+    it('keeps a sudo that kvorum 0.3 has not recorded, while it is in the program', () => {
+      onHost(user(), 'install; usermod -aG sudo kvorum-ops; rm -r /var/lib/kvorum/users');
+      expect(onHost(user(), `install; ${RIGHTS}`)).toMatchObject({
+        stdout: expect.stringMatching(/^sudo /),
+        stderr: expect.stringContaining('gpasswd --delete kvorum-ops sudo'),
+      });
     });
 
     it('loses the same by leaving the program', () => {

@@ -36,24 +36,26 @@ only=() skip=() loose=() paths=() shows_entries=false entry=
 #   replaced    the system's file is in ORIGINALS
 #   unknown     the system may have had one, but there is no copy of it
 readonly ORIGINS=/var/lib/kvorum/file-origins ORIGINALS=/var/lib/kvorum/originals
-declare -A origins=()
+# By path: its origin and, if that is `replaced`, the file that has the original.
+declare -A origins=() originals=()
 
-# The files that an installer without ORIGINS has delivered are `unrecorded`.
 read_origins() {
   local line
-  while IFS= read -r line; do origins[$line]=unrecorded; done < <(grep -as '^/' "$INSTALLED")
-  while IFS= read -r line; do origins[${line#* }]=${line%% *}; done < <(grep -as '^[a-z]* /' "$ORIGINS")
+  while IFS= read -r line; do
+    origins[${line#* }]=${line%% *} originals[${line#* }]=$ORIGINALS${line#* }
+  done < <(grep -as '^[a-z]* /' "$ORIGINS")
 }
 
 # set_origin PATH ORIGIN [ORIGINAL]
 set_origin() {
   [ "${origins[$1]:-}" != "$2" ] || return 0
-  origins[$1]=$2
+  origins[$1]=$2 originals[$1]=${3-}
   [ "$mode" = install ] || return 0
   mkdir -p "${ORIGINS%/*}"
   if [ "$2" = replaced ]; then
     (umask 077 && mkdir -p "$ORIGINALS${1%/*}" && cp -aT --remove-destination "$3" "$ORIGINALS$1") || fail "cannot keep a copy of $1"
     [ -L "$3" ] || sync "$ORIGINALS$1"
+    originals[$1]=$ORIGINALS$1
   fi
   printf '%s %s\n' "$2" "$1" >> "$ORIGINS" || fail "cannot write to $ORIGINS"
   [ "$2" != replaced ] || sync "$ORIGINS"
@@ -69,32 +71,8 @@ is_addition() {
   matches "$1" '/etc/'{sudoers.d,systemd/system,systemd/\*.conf.d,sysctl.d,modules-load.d,containerd/certs.d}'/*' '/usr/local/share/ca-certificates/*'
 }
 
-# predates_installer PATH: whether it was last modified before the first run. Without birth times, the answer is no.
-predates_installer() {
-  local modified first_run
-  is_present "$1" && modified=$(stat -c %.3Y "$1") && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
-  [[ $modified$first_run != *[^0-9.]* ]] && ((10#${modified/./} < 10#${first_run/./}))
-}
-
-# infer_origin PATH: REPLACED has the previous version of an unrecorded file, which is the original until a second edit.
-infer_origin() {
-  [ "${origins[$1]:-}" = unrecorded ] || return 0
-  if is_own_file "$1" || [[ $1 = /etc/sudoers.d/* ]]; then
-    set_origin "$1" created
-  elif predates_installer "$REPLACED$1"; then
-    set_origin "$1" replaced "$REPLACED$1"
-  elif predates_installer "$1"; then
-    set_origin "$1" replaced "$1"
-  elif ! is_addition "$1" && { is_present "$REPLACED$1" || [ -L "$1" ]; }; then
-    set_origin "$1" unknown
-  else
-    set_origin "$1" created
-  fi
-}
-
 # keep_original PATH [COMMAND...]: records what the system has there before the first delivery. The command prints the new contents.
 keep_original() {
-  infer_origin "$1"
   [ "${origins[$1]:-untouched}" = untouched ] || return 0
   if is_own_file "$1"; then
     set_origin "$1" created
@@ -119,11 +97,10 @@ retire_unit() {
 
 retire_file() {
   if is_staging; then stage_retire_file "$@"; return; fi
-  if [ "${origins[$1]}" = replaced ] && ! is_present "$ORIGINALS$1"; then set_origin "$1" unknown; fi
-  infer_origin "$1"
+  if [ "${origins[$1]}" = replaced ] && ! is_present "${originals[$1]}"; then set_origin "$1" unknown; fi
   if [ "${origins[$1]}" = replaced ]; then
     record_change "$1" || return 0
-    cp -aT --remove-destination "$ORIGINALS$1" "$1.kvorum-new"
+    cp -aT --remove-destination "${originals[$1]}" "$1.kvorum-new"
     [ -L "$1.kvorum-new" ] || sync "$1.kvorum-new"
     mv -T "$1.kvorum-new" "$1"
   elif is_present "$1" && [ "${origins[$1]}" = created ]; then
@@ -220,9 +197,10 @@ warn_about_former_packages() {
 
 warn_about_former_hostname() {
   local file=/etc/hostname
-  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$ORIGINALS$file" ] || return 0
-  cmp -s $file "$ORIGINALS$file" ||
-    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$ORIGINALS$file")"
+  local original=${originals[$file]-}
+  is_selected $file && grep -qsxF $file "$INSTALLED" && ! matches $file "${paths[@]}" && [ -s "$original" ] || return 0
+  cmp -s $file "$original" ||
+    warn "the host name has left the program, but stays. To restore the former one, run: hostnamectl set-hostname $(< "$original")"
 }
 
 # --- image archives
@@ -233,6 +211,8 @@ readonly LOADED=/var/lib/kvorum/loaded-archives
 readonly PINNED=/var/lib/kvorum/pinned-images PIN_LABEL=io.cri-containerd.pinned
 # By the unit that loads them at the first boot. The paths have no spaces.
 declare -A archives=() image_stores=()
+# By unit: the archives whose images are loaded, but not pinned. Each has a space on both sides.
+declare -A unpinned_archives=()
 
 # add_archives UNIT STORE PATH...
 add_archives() { image_stores[$1]=$2 archives[$1]=${*:3}; }
@@ -263,13 +243,6 @@ import_and_pin() {
   done
 }
 
-# was_loaded_by_unit UNIT ARCHIVE: up to 0.4.0 only the unit loaded archives, and its mark is empty.
-was_loaded_by_unit() {
-  local file=/etc/systemd/system/$1 mark=/var/lib/${1%.service}.done
-  if has_changed "$file"; then file=$REPLACED$file; fi
-  [[ -e $mark && ! -s $mark && -e $file && $(< "$file") = *" $2"$'\n'* ]]
-}
-
 # load_archives UNIT
 load_archives() {
   local store=${image_stores[$1]} archive record stamp names
@@ -284,7 +257,7 @@ load_archives() {
         containerd) names=$(import_and_pin "$archive") ;;
         *) "$store" load --quiet --input "$archive" > /dev/null ;;
       esac || fail "cannot load the image archive $archive"
-    elif was_loaded_by_unit "$1" "$archive"; then
+    elif [[ ${unpinned_archives[$1]-} = *" $archive "* ]]; then
       warn "the image archive $archive is gone, so its images cannot be pinned"
     else
       fail "the image archive $archive does not exist: copy it to the host, or remove it from the program"
@@ -388,6 +361,92 @@ start_quadlets() {
       start_unit start "$unit"
     fi
   done < <(list_quadlets)
+}
+
+# --- the state that older releases have left
+
+# predates_installer PATH: whether it was last modified before the first run. Without birth times, the answer is no.
+predates_installer() {
+  local modified first_run
+  is_present "$1" && modified=$(stat -c %.3Y "$1") && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
+  [[ $modified$first_run != *[^0-9.]* ]] && ((10#${modified/./} < 10#${first_run/./}))
+}
+
+# Release 0.3.0 recorded no origins. REPLACED has the previous version of a file, which is the original until a second edit.
+migrate_origins() {
+  local path
+  while IFS= read -r path; do
+    if [ -n "${origins[$path]-}" ]; then
+      continue
+    elif is_own_file "$path" || [[ $path = /etc/sudoers.d/* ]]; then
+      set_origin "$path" created
+    elif predates_installer "$REPLACED$path"; then
+      set_origin "$path" replaced "$REPLACED$path"
+    elif predates_installer "$path"; then
+      set_origin "$path" replaced "$path"
+    elif ! is_addition "$path" && { is_present "$REPLACED$path" || [ -L "$path" ]; }; then
+      set_origin "$path" unknown
+    else
+      set_origin "$path" created
+    fi
+  done < <(grep -as '^/' "$INSTALLED")
+}
+
+# was_created_from_program USER: whether cloud-init or the installer has created the account.
+was_created_from_program() {
+  local created first_run
+  ! $has_own_user_data || return 0
+  created=$(stat -c %.3W "$(getent passwd "$1" | cut -d : -f 6)" 2> /dev/null) && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
+  [[ $created$first_run != *[^0-9.]* ]] && ((10#${first_run/./} > 0 && 10#${created/./} >= 10#${first_run/./}))
+}
+
+# has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
+has_other_login() { has_password "$1" || grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"; }
+
+# Release 0.3.0 recorded only a user's keys. A file of 0.4.0 is empty, or has the line `sudo` if the program has ever listed that group.
+migrate_grants() {
+  local name group
+  is_selected /etc/passwd || return 0
+  while read -r name; do
+    ! grep -qsx grants "$USERS/$name" || continue
+    grants[$name]=''
+    if grep -qsx sudo "$USERS/$name"; then
+      grants[$name]='group sudo'
+    elif [[ ! -e $USERS/$name && -z ${wanted_groups[$name]+set} ]] && ! has_other_login "$name"; then
+      # An account that nobody else can use has its rights from the program.
+      grants[$name]='group sudo'
+    fi
+    for group in $(groups_of "$name"); do
+      if has_grant "$name" "group $group"; then
+        continue
+      elif [[ " ${wanted_groups[$name]-} " != *" $group "* ]]; then
+        unknown_groups[$name]+=" $group"
+      elif was_created_from_program "$name"; then
+        grants[$name]+=$'\n'"group $group"
+      fi
+    done
+    if [ -z "${wanted_passwords[$name]-}" ] && has_password "$name"; then unknown_passwords[$name]=yes; fi
+  done < <(recorded_users)
+}
+
+# Up to 0.4.0 only the unit loaded image archives, and its mark is empty.
+migrate_archives() {
+  local unit file mark archive
+  for unit in "${!archives[@]}"; do
+    file=/etc/systemd/system/$unit mark=/var/lib/${unit%.service}.done
+    if has_changed "$file"; then file=$REPLACED$file; fi
+    [[ -e $mark && ! -s $mark && -e $file ]] || continue
+    for archive in ${archives[$unit]}; do
+      if [[ $(< "$file") = *" $archive"$'\n'* ]]; then unpinned_archives[$unit]+=" $archive "; fi
+    done
+  done
+}
+
+# Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.
+migrate_state() {
+  migrate_origins
+  migrate_grants
+  migrate_archives
 }
 
 has_own_user_data=true
@@ -621,10 +680,11 @@ forget_fields() {
 #   group NAME        the installer has put the user into this group
 #   found NAME        the program lists this group, but the user was in it already
 #   password DIGEST   the installer has set the password hash with this SHA-256 digest
-# A file of release 0.4.0 is empty, or has the line `sudo` if the program has ever listed that group.
 readonly USERS=/var/lib/kvorum/users
 # By user: what the program lists, and the lines of the user's file.
 declare -A wanted_groups=() wanted_passwords=() grants=()
+# By user: what the program does not list, but may have granted.
+declare -A unknown_groups=() unknown_passwords=()
 
 # The groups of a user in /etc/group, without the primary one.
 groups_of() { getent -s files group | awk -F : -v user="$1" 'index("," $4 ",", "," user ",") { print $1 }'; }
@@ -633,10 +693,19 @@ password_of() { getent shadow "$1" | cut -d : -f 2 || true; }
 has_password() { [[ $(password_of "$1") = [^\!*]* ]]; }
 # Locking a password puts `!` before its hash.
 password_digest() { printf '%s' "${1#!}" | sha256sum | cut -d ' ' -f 1; }
-has_grant() { grep -qxF "$2" <<< "${grants[$1]}"; }
-has_older_record() { [[ -e $USERS/$1 || -e $SSH_KEYS/$1 ]] && ! grep -qsx grants "$USERS/$1"; }
+has_grant() { grep -qxF "$2" <<< "${grants[$1]-}"; }
+recorded_users() { find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u; }
 
-read_grants() { grants[$1]=$(sed '/^grants$/d; s/^sudo$/group sudo/' "$USERS/$1" 2> /dev/null || true); }
+# want_grants USER HASH GROUP...: HASH may be empty.
+want_grants() {
+  is_selected /etc/passwd || return 0
+  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
+}
+
+read_grants() {
+  local name
+  for name in $(recorded_users) "${!wanted_groups[@]}"; do grants[$name]=$(grep -svx grants "$USERS/$name" || true); done
+}
 
 write_grants() {
   [ "$mode" = install ] || return 0
@@ -646,41 +715,27 @@ write_grants() {
   mv "$USERS.new" "$USERS/$1"
 }
 
-# has_unrecorded_grants USER: whether cloud-init or an earlier release has created the user from the program.
-has_unrecorded_grants() {
-  local created first_run
-  ! grep -qsx grants "$USERS/$1" || return 1
-  if ! has_older_record "$1"; then $has_own_user_data && [ ! -e "$INSTALLED" ]; return; fi
-  ! $has_own_user_data || return 0
-  created=$(stat -c %.3W "$(getent passwd "$1" | cut -d : -f 6)" 2> /dev/null) && first_run=$(stat -c %.3W "${INSTALLED%/*}") || return 1
-  [[ $created$first_run != *[^0-9.]* ]] && ((10#${first_run/./} > 0 && 10#${created/./} >= 10#${first_run/./}))
-}
+# has_grants_from_user_data USER: whether cloud-init has just created the user from the program.
+has_grants_from_user_data() { $has_own_user_data && [[ ! -e $INSTALLED && ! -e $USERS/$1 ]]; }
 
-# Earlier releases recorded neither passwords nor other groups than sudo.
 warn_about_unknown_grants() {
   local group start="the program does not give the user $1" why='It stays, because an earlier release has not recorded who'
-  has_older_record "$1" || return 0
-  for group in $(groups_of "$1"); do
-    has_grant "$1" "group $group" || has_grant "$1" "found $group" ||
-      warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
+  for group in ${unknown_groups[$1]-}; do
+    warn "$start the group $group. $why granted it. To revoke it, run: gpasswd --delete $1 $group"
   done
-  if [ -z "${wanted_passwords[$1]-}" ] && has_password "$1"; then
-    warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
-  fi
+  [ -z "${unknown_passwords[$1]-}" ] || warn "$start its password. $why set it. To revoke it, run: usermod --password '*' $1"
 }
 
-# record_grants USER HASH GROUP...: runs before the user gets them, so that an interrupted run forgets nothing. HASH may be empty.
+# record_grants USER: runs before the user gets them, so that an interrupted run forgets nothing.
 record_grants() {
   local group line
   is_selected /etc/passwd || return 0
-  wanted_groups[$1]=${*:3} wanted_passwords[$1]=${2:+$(password_digest "$2")}
-  read_grants "$1"
-  for group in "${@:3}"; do
-    if ! is_in_group "$1" "$group" || has_unrecorded_grants "$1"; then line="group $group"; else line="found $group"; fi
+  for group in ${wanted_groups[$1]}; do
+    if ! is_in_group "$1" "$group" || has_grants_from_user_data "$1"; then line="group $group"; else line="found $group"; fi
     has_grant "$1" "group $group" || grants[$1]=$(grep -vxF "found $group" <<< "${grants[$1]}" || true)$'\n'$line
   done
   line="password ${wanted_passwords[$1]}"
-  [ -z "$2" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
+  [ -z "${wanted_passwords[$1]}" ] || has_grant "$1" "$line" || grants[$1]+=$'\n'$line
   warn_about_unknown_grants "$1"
   write_grants "$1"
 }
@@ -744,14 +799,8 @@ keep_sudo_rules() {
   [ -z "$rules" ] || put_text "$KEPT_RULES$1" 440 root root "$rules"
 }
 
-# has_other_login USER: whether the user has a password, or SSH keys that are not the program's.
-has_other_login() { has_password "$1" || grep -qvxF -e '' -f "$SSH_KEYS/$1" <<< "$(authorized_keys "$1")"; }
-
 # retire_user NAME: the account and its home folder stay.
 retire_user() {
-  read_grants "$1"
-  # Release 0.3.0 recorded only keys. An account that nobody else can use has its rights from the program.
-  if [ ! -e "$USERS/$1" ] && ! has_other_login "$1"; then grants[$1]='group sudo'; fi
   warn_about_unknown_grants "$1"
   revoke_grants "$1"
   put_ssh_keys "$1"
@@ -778,7 +827,7 @@ retire_users_except() {
     fi
     if getent passwd "$name" > /dev/null; then retire_user "$name"; fi
     [ "$mode" = diff ] || rm -f "$SSH_KEYS/$name" "$USERS/$name"
-  done < <(find "$SSH_KEYS" "$USERS" -type f -printf '%f\n' 2> /dev/null | sort -u)
+  done < <(recorded_users)
 }
 
 # --- the login in use
@@ -832,11 +881,10 @@ stage_put_bytes() {
 }
 stage_retire_file() {
   matches "$1" /etc/sudoers '/etc/sudoers.d/*' || return 0
-  infer_origin "$1"
   if [ "${origins[$1]}" = created ]; then
     rm -f "$staging$1"
-  elif is_present "$ORIGINALS$1"; then
-    cp -aT --remove-destination "$ORIGINALS$1" "$staging$1"
+  elif is_present "${originals[$1]}"; then
+    cp -aT --remove-destination "${originals[$1]}" "$staging$1"
   fi
 }
 
@@ -911,8 +959,13 @@ protect_login() {
 
 
 # shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
+choose_grants() {
+  want_grants ops '' sudo
+}
+
+# shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 set_up_accounts() {
-  record_grants ops '' sudo
+  record_grants ops
   put_user ops --groups=sudo --create-home
   put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'
   retire_users_except ops
@@ -1744,6 +1797,13 @@ keep_record() {
   trap 'ignore_login_proxy; bash /etc/kvorum/record.sh end' EXIT
 }
 
+read_state() {
+  choose_grants
+  read_origins
+  read_grants
+  migrate_state
+}
+
 parse_arguments() {
   local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN] [--entries] [--wait=SECONDS]'
   mode=${1:-}
@@ -1768,8 +1828,8 @@ main() {
     take_lock /run/kvorum-install.lock $$ "$installer_lock_seconds" || time_out "$installer_lock_seconds" 'another installer is still running'
     keep_record
   fi
-  read_origins
   choose_alternatives
+  read_state
   protect_login
   # apt needs the program's certificates and proxy, and must not use a former proxy.
   put_mirror_access
