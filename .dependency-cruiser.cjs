@@ -32,8 +32,6 @@ const MODULES = {
   // The runbooks of all platforms under the names of one subpath.
   operations: ['runbooks', 'changes', 'plan', 'etcd/version', '(etcd|kubeadm|deckhouse)/runbooks'],
   existing: ['yaml', 'audit', 'machine', 'balancer', 'deckhouse', 'kubeadm'],
-  // Entries of subpaths whose names went elsewhere. Only the root imports it.
-  former: ['etcd', 'roles', 'deckhouse'],
 };
 
 const layers = Object.entries(MODULES).map(([module, others]) => {

@@ -1,4 +1,4 @@
-// What programs need. Authors of modules and strategies find more in kvorum/core, kvorum/roles and kvorum/topology.
+// What programs need. Authors of strategies find more in kvorum/roles.
 
 // The program and its output.
 export { ClusterApp, Drift, OutputFiles, SopsEncryption } from './app';
@@ -39,17 +39,25 @@ export type {
 } from './roles';
 export { HostAddress } from './topology';
 export type {
+  AddressHolder,
+  ApiRoute,
   ClusterLogin,
   ClusterStep,
   ContainerdRuntime,
   ContainerdSettings,
+  EtcdMemberPlace,
   Host,
+  HostAddressState,
   HostLogin,
   HostRole,
+  HostTaint,
+  NodeOptions,
   Replicas,
   SshAccess,
   StepCondition,
+  StepDelivery,
   StepFile,
+  StepPlace,
   StepWord,
 } from './topology';
 
@@ -63,9 +71,4 @@ export type { Finding, FindingCheck, FindingDetails, FindingType, FindingLevel }
 
 // Values.
 export { Cidr, CronSchedule, DnsName, Duration, Ipv4, Quantity } from './core';
-
-// Names of former releases.
-export { findingKind } from './former/finding-kind';
-export type { IAuditPolicy } from './former/audit-policy';
-export type { FindingKind } from './former/finding-kind';
-export type { ClusterSite, HostMachineConfig } from './roles/former-roles';
+export type { FieldChange } from './core';

@@ -53,7 +53,8 @@ const { bin, exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'ut
 const subpaths = Object.values(exports)
   .filter(({ types }) => types !== undefined)
   .map(({ types, default: file }) => ({ file, source: types.slice('./build/'.length, -'.d.ts'.length) }));
-const loaders = [...subpaths.map(({ source }) => source), 'cli/start', 'cli/all-codes'].map(
+// scripts/docs.mjs reads the loaded codes through core/index.
+const loaders = [...subpaths.map(({ source }) => source), 'core/index', 'cli/start', 'cli/all-codes'].map(
   (source) => `"${source}": () => require("./${source}")`,
 );
 
@@ -88,7 +89,7 @@ for (const { file, source } of subpaths) {
     '"use strict";',
     'Object.defineProperty(exports, "__esModule", { value: true });',
     `const { load } = require("./${posix.relative(posix.dirname(file), BUNDLE)}");`,
-    // A program can acknowledge only the codes of loaded modules. Released programs rely on a subpath loading the others.
+    // A program can acknowledge only the codes of loaded modules. It may acknowledge those of a subpath that it does not import.
     ...(source === 'index' ? [] : ['load["cli/all-codes"]();']),
     `const own = load["${source}"]();`,
     ...Object.keys(load[source]()).map((name) => `exports.${name} = own.${name};`),

@@ -14,7 +14,7 @@ const { RUSSIAN_CODES } = require('../lib/i18n/ru/codes/index.ts');
 // Every module defines its codes while it loads. The command loads them when it needs them, so it is of no use here.
 const { exports } = require('../package.json');
 for (const { default: file } of Object.values(exports)) if (file !== undefined) require(`../${file}`);
-const { CODE_RANGES, findingTypes, isAcknowledgeable } = require('../build/core/index.js');
+const { CODE_RANGES, findingTypes, isAcknowledgeable } = require('../build/bundle/kvorum.js').load['core/index']();
 const kinds = findingTypes();
 const acknowledge = (kind) =>
   isAcknowledgeable(kind) ? 'yes' : kind._hasSubjects ? 'by name, in Deckhouse objects' : 'no';

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import * as ts from 'typescript';
 
 const ROOT = join(__dirname, '..');
-/** The subpaths for users. The others repeat their exports for programs of earlier releases. */
+/** The subpaths, in the order of the API pages. */
 const SUBPATHS = 'deckhouse kubeadm balancer etcd machine libvirt yandex audit existing operations roles'.split(' ');
-/** Comments, modifiers, and the types that only programs of earlier releases need. */
-const NOISE = /\/\*.*?\*\/|\breadonly | \| undefined| \| Former\w+/gs;
+/** Comments and modifiers, which a table leaves out. */
+const NOISE = /\/\*.*?\*\/|\breadonly | \| undefined/gs;
 
 /** An exported class, interface, function, constant or type. */
 export interface Export {
@@ -29,7 +29,7 @@ const entryPoints = new Map([
 const program = ts.createProgram([...entryPoints.values()], { ...options, noEmit: true });
 export const checker: ts.TypeChecker = program.getTypeChecker();
 
-/** The exports of each module, sorted by name, without the deprecated ones. */
+/** The exports of each module, sorted by name, without the internal ones. */
 export const MODULES: ReadonlyMap<string, readonly Export[]> = new Map(
   [...entryPoints].map(([module, path]) => [module, exportsOf(path)]),
 );
@@ -43,9 +43,9 @@ function exportsOf(path: string): readonly Export[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Whether new programs should not use it. */
+/** Whether it is only for the library itself. */
 export function isHidden(symbol: ts.Symbol): boolean {
-  return symbol.getJsDocTags().some(({ name }) => name === 'deprecated' || name === 'internal');
+  return symbol.getJsDocTags().some(({ name }) => name === 'internal');
 }
 
 /** The comment without its tags, as Markdown. */

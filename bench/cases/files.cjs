@@ -1,6 +1,5 @@
 // Files in folders of their own: files.cjs COUNT first|second. The second synth finds what the first one wrote.
-const { OutputFile } = require('../../build/core');
-const { ClusterApp } = require('../../build/app');
+const { ClusterApp, OutputFile } = require('../../build');
 const { cpuOf, print } = require('./program.cjs');
 
 const [count, which] = process.argv.slice(2);

@@ -1,5 +1,5 @@
 // ClusterApp.synth: ours.cjs CHARTS [chain]
-const { ClusterApp } = require('../../build/app');
+const { ClusterApp } = require('../../build');
 const { cpuOf, digestOf, fill, print } = require('./program.cjs');
 
 const app = new ClusterApp();

@@ -118,15 +118,6 @@ export class AuditFinding {
     this.#excerpt = file === undefined || span === undefined ? '' : formatExcerpt(file, span);
   }
 
-  /**
-   * The code and its meaning.
-   *
-   * @deprecated Use `type`.
-   */
-  public get kind(): FindingType {
-    return this.type;
-  }
-
   /** Stable code, for example `KV4005`. */
   public get code(): string {
     return this.type.code;

@@ -3,7 +3,6 @@ import type { ErrorCollector } from '../core/errors/error-collector';
 import { checkDistributionPlan, checkEndpointPlan, checkHostPlan, checkMachinePlan } from '../roles/check-plans';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { ROLES } from '../roles/codes';
-import { convertInput, convertMachineInput, withHostAddresses, withTexts } from '../roles/former-strategies';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostPlan } from '../roles/plans';
 import type { ClusterChoice } from '../roles/roles';
 import { withServicesOfParts } from '../roles/service-parts';
@@ -48,30 +47,30 @@ export function bindStrategies(
   errors.demand(() => checkChoice(context.chart, choice));
   const { infrastructure, audit, etcd, scheduler } = choice;
   const reached = errors.attempt(() => {
-    const named = infrastructure === undefined ? { hosts: [] } : infrastructure.bindHosts(context);
-    const hosts = checkHostPlan(context, withHostAddresses(named), choice.distribution);
+    const planned = infrastructure === undefined ? { hosts: [] } : infrastructure.bindHosts(context);
+    const hosts = checkHostPlan(context, planned, choice.distribution);
     context.firstMaster = firstMasterOf(context, hosts.hosts, firstMaster);
     context.caFile = choice.distribution.caFile;
     const endpoint =
       choice.endpoint &&
-      checkEndpointPlan(context, withTexts(choice.endpoint.bindEndpoint(context, hosts, infrastructure)), hosts);
-    return { named, hosts, endpoint: endpoint && withServicesOfParts(endpoint) };
+      checkEndpointPlan(context, choice.endpoint.bindEndpoint(context, hosts, infrastructure), hosts);
+    return { hosts, endpoint: endpoint && withServicesOfParts(endpoint) };
   });
   if (reached === undefined) {
     validateDistribution(context, choice, errors);
     errors.throwAll();
   }
-  const { named, hosts, endpoint } = reached!;
-  const input = convertInput(choice.distribution, { audit, etcd, scheduler, hosts, endpoint, infrastructure });
+  const { hosts, endpoint } = reached!;
+  const input = { audit, etcd, scheduler, hosts, endpoint, infrastructure };
   const distribution = errors.attempt(() =>
     checkDistributionPlan(context, choice.distribution.bindDistribution(context, input)),
   )!;
   errors.throwAll();
   const machines = makeMachineConfigs(context, hosts, endpoint, distribution);
-  const ofMachines = convertMachineInput(named, { hosts, endpoint, distribution, machines });
-  const plan = infrastructure?.bindMachines(context, ofMachines);
-  // Infrastructures that implement the deprecated roles return nothing.
-  const { steps: toMachines, lastSteps } = plan === undefined ? {} : checkMachinePlan(context, plan);
+  const { steps: toMachines, lastSteps } =
+    infrastructure === undefined
+      ? {}
+      : checkMachinePlan(context, infrastructure.bindMachines(context, { hosts, endpoint, distribution, machines }));
   const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps, lastSteps];
   const { distribution: platform } = choice;
   return {

@@ -5,7 +5,6 @@ import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import type { ClusterOption } from '../roles/cluster-options';
 import { OPTION_SERVED_BY } from '../roles/cluster-options';
 import { ROLES } from '../roles/codes';
-import { supportedOptions } from '../roles/former-strategies';
 import type { ClusterChoice } from '../roles/roles';
 
 /**
@@ -30,7 +29,7 @@ function notServed({ distribution, endpoint, audit, etcd, scheduler = [] }: Clus
     'etcd.external': etcd?.external !== undefined,
     scheduler: scheduler.length > 0,
   };
-  const served = supportedOptions(distribution);
+  const served = distribution.serves;
   return (Object.keys(given) as ClusterOption[])
     .filter((option) => given[option] && !served.includes(option))
     .map((option): Problem => {

@@ -15,11 +15,6 @@ import { isPlain, passes } from '../core/schema/type-guards';
 import { BACKUP_FIELDS } from '../etcd/backup/backup-props';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
-import type {
-  IApiEndpoint as FormerEndpoint,
-  IDistribution as FormerDistribution,
-  IInfrastructure as FormerInfrastructure,
-} from '../roles/former-roles';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
 import { TOPOLOGY } from '../topology/codes';
@@ -42,19 +37,19 @@ export interface MultiMasterClusterProps extends ChartProps {
    *
    * @default - Deckhouse of the default release, with a warning
    */
-  readonly distribution?: IDistribution | FormerDistribution;
+  readonly distribution?: IDistribution;
   /**
    * Where the machines come from.
    *
    * @default - static hosts that are managed elsewhere, with a warning: no machines and no addresses are written
    */
-  readonly infrastructure?: IInfrastructure | FormerInfrastructure;
+  readonly infrastructure?: IInfrastructure;
   /**
    * The address of the API, and the load balancer behind it.
    *
    * @default - depends on the distribution
    */
-  readonly endpoint?: IApiEndpoint | FormerEndpoint;
+  readonly endpoint?: IApiEndpoint;
   /**
    * How scripts and commands log in to the hosts: user, port, key file and jump host. `KVORUM_SSH` replaces it. Changing
    * it does not change the cluster.
@@ -101,13 +96,6 @@ export interface MultiMasterClusterProps extends ChartProps {
   readonly moved?: Readonly<Record<string, string>>;
 }
 
-/** Validated props. Strategies that implement the deprecated roles are adapted only in `roles/former-strategies.ts`. */
-export type CheckedClusterProps = MultiMasterClusterProps & {
-  readonly distribution?: IDistribution;
-  readonly infrastructure?: IInfrastructure;
-  readonly endpoint?: IApiEndpoint;
-};
-
 const MOVED = map(text());
 
 const PROPS = object<Partial<MultiMasterClusterProps>>({
@@ -146,8 +134,8 @@ export function checkClusterProps(
   path: string,
   props: MultiMasterClusterProps,
   errors: ErrorCollector,
-): CheckedClusterProps {
-  const given = copyProps(path, props) as CheckedClusterProps;
+): MultiMasterClusterProps {
+  const given = copyProps(path, props);
   const problems = checkSchema(PROPS, given, '', ANY_TARGET);
   const isUnknown = ({ type }: Diagnostic): boolean => type === CORE.unknownField;
   errors.attempt(() => throwIfProblems(path, problems.filter(isUnknown)));
@@ -208,7 +196,7 @@ function checkRoles(path: string, props: MultiMasterClusterProps, errors: ErrorC
     if (strategy === undefined) continue;
     const hasMethods = passes(() => methods.every((method) => typeof strategy[method] === 'function'));
     const servesList =
-      property !== 'distribution' || passes(() => strategy.serves === undefined || Array.isArray(strategy.serves));
+      property !== 'distribution' || passes(() => Array.isArray(strategy.serves));
     if (hasMethods && servesList) continue;
     const allowed = [...methods, ...(servesList ? [] : ['serves, a list of options'])].join(', ');
     const details = {

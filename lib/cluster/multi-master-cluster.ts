@@ -1,4 +1,3 @@
-/* eslint-disable @typescript-eslint/no-unsafe-declaration-merging -- `steps` is defined below the class */
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
@@ -13,9 +12,7 @@ import type { SecretValue } from '../core/secrets/secret-value';
 import { withSecretTracking } from '../core/secrets/secret-value';
 import { Deckhouse } from '../deckhouse/deckhouse';
 import type { DeckhouseCluster } from '../deckhouse/deckhouse-cluster';
-import type { AddNodeGroupOptions } from '../deckhouse/nodes/add-node-group';
 import { hostsAfterDhctl } from '../deckhouse/nodes/cluster-hosts';
-import type { NodeGroupBase } from '../deckhouse/nodes/node-group-options';
 import { DeckhouseRelease } from '../deckhouse/release';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { ROLES } from '../roles/codes';
@@ -157,16 +154,9 @@ export class MultiMasterCluster extends Chart {
     );
   }
 
-  /**
-   * Adds a node group to a Deckhouse cluster.
-   *
-   * @param name Its name.
-   * @param options Its options.
-   * @throws KV2502 for a cluster of another distribution, and what `DeckhouseCluster.addNodeGroup` throws.
-   * @deprecated Use `deckhouse.addNodeGroup`.
-   */
-  public addNodeGroup(name: string, options: AddNodeGroupOptions = {}): NodeGroupBase {
-    return this.deckhouse.addNodeGroup(name, options);
+  /** What to do with the output, in order. The report contains these steps. They depend on the objects added so far. */
+  public get steps(): readonly ClusterStep[] {
+    return stepsOf(this);
   }
 
   /**
@@ -222,25 +212,6 @@ export class MultiMasterCluster extends Chart {
     });
   }
 }
-
-// A subclass may redeclare `steps` as a property, or override it with a getter. TypeScript allows both only for a
-// member of an interface.
-/** A subclass may override `steps`. That does not change the report. */
-export interface MultiMasterCluster {
-  /** What to do with the output, in order. The report contains these steps. */
-  readonly steps: readonly ClusterStep[];
-}
-
-// It is an accessor, because the steps depend on the objects that the program adds later.
-Object.defineProperty(MultiMasterCluster.prototype, 'steps', {
-  configurable: true,
-  get(this: MultiMasterCluster): readonly ClusterStep[] {
-    return stepsOf(this);
-  },
-  set(this: MultiMasterCluster, value: readonly ClusterStep[]): void {
-    Object.defineProperty(this, 'steps', { value, configurable: true, enumerable: true, writable: true });
-  },
-});
 
 /** Wraps an exception from outside the library, and keeps it as the cause, with its stack. */
 function wrapStrategyError(path: string, cause: unknown): KvorumError {

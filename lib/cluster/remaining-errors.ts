@@ -7,7 +7,6 @@ import type { ErrorCollector } from '../core/errors/error-collector';
 import { findingType, isAcknowledgeable } from '../core/errors/finding-type';
 import { collectFindings } from '../core/errors/findings';
 import type { SecretValue } from '../core/secrets/secret-value';
-import { convertInput } from '../roles/former-strategies';
 import type { ClusterChoice } from '../roles/roles';
 import { HostAddress } from '../topology/host-address';
 import type { OwnedContext } from './owned-context';
@@ -28,7 +27,7 @@ export function validateDistribution(context: OwnedContext, choice: ClusterChoic
   context.firstMaster = hosts[0];
   try {
     const input = { audit, etcd, scheduler, hosts: { hosts }, endpoint: undefined, infrastructure: undefined };
-    distribution.bindDistribution(context, convertInput(distribution, input));
+    distribution.bindDistribution(context, input);
   } catch (e) {
     // A distribution from another package may crash on such hosts.
     if (!KvorumError.isKvorumError(e)) return;

@@ -7,7 +7,7 @@ export { Duration } from './values/duration';
 export { joinErrors, KvorumError, raise } from './errors/error';
 export type { FindingDetails } from './errors/error';
 export { collectFindings, Findings, formatWarning } from './errors/findings';
-export type { AcknowledgedFinding, Finding, FindingCheck, FindingOfKind, FindingSet } from './errors/finding';
+export type { AcknowledgedFinding, Finding, FindingCheck, FindingSet } from './errors/finding';
 export { Cidr, Ipv4 } from './values/ip';
 export { FileContent, OutputFile } from './output/output-file';
 export type { OutputFileProps } from './output/output-file';

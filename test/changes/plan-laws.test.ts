@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { AuditPolicy } from 'kvorum/audit';
 import type { RenderedFile } from 'kvorum';
 import { ClusterApp, Findings, SecretValue } from 'kvorum';
-import { findingTypes, isAcknowledgeable } from 'kvorum/core';
+import { findingTypes, isAcknowledgeable } from '../../lib/core';
 import type { DeckhouseProps, DhctlYandexCloudProps } from 'kvorum/deckhouse';
 import { Cni, DeckhouseRelease } from 'kvorum/deckhouse';
 import type { KubeadmProps } from 'kvorum/kubeadm';

@@ -32,18 +32,6 @@ describe('kvorum explain', () => {
     expect((JSON.parse(kvorum('explain', '--json').out) as unknown[]).length).toBeGreaterThan(80);
   });
 
-  test('shows the replacement for a retired code', () => {
-    expect(kvorum('explain', 'KV3824')).toMatchObject({
-      code: 0,
-      out: expect.stringMatching(/^KV3824 \(retired\): a node configuration does not say(.|\n)*KV3826/),
-      err: '',
-    });
-    expect(JSON.parse(kvorum('explain', 'KV3824', '--json').out)).toEqual([
-      expect.objectContaining({ code: 'KV3824', retired: true }),
-    ]);
-    expect(kvorum('explain').out).not.toContain('KV3824');
-  });
-
   it('lists every code when none is given', () => {
     const lines = kvorum('explain').out.trim().split('\n');
     expect(lines.length).toBeGreaterThan(80);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 
-import { findingTypes } from 'kvorum/core';
+import { findingTypes } from '../../lib/core';
 
 import { withFileAdvice } from '../../lib/existing/check/file-advice';
 import { kvorum } from '../cli/kvorum';

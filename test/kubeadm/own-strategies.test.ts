@@ -95,14 +95,13 @@ describe('an endpoint', () => {
 });
 
 it.each([
-  ['the rack', false, 'apply.sh'],
-  ['the rack', undefined, 'hosts/apply.sh'],
-  ['existing hosts', true, 'hosts/apply.sh'],
-  ['existing hosts', undefined, 'apply.sh'],
-])('the infrastructure "%s" with createsMachines %s gets %s', (name, createsMachines, script) => {
+  [false, 'apply.sh'],
+  [undefined, 'hosts/apply.sh'],
+  [true, 'hosts/apply.sh'],
+])('an infrastructure with createsMachines %s gets %s', (createsMachines, script) => {
   const existing = hosts();
   const infrastructure: IInfrastructure = {
-    name,
+    name: 'the rack',
     createsMachines,
     bindHosts: (context) => existing.bindHosts(context),
     bindMachines: () => ({}),

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { App } from 'cdk8s';
 import { Construct } from 'constructs';
 import { ClusterApp, FileContent, SecretValue } from 'kvorum';
-import { OutputFiles } from 'kvorum/app';
-import { collectFindings } from 'kvorum/core';
+import { OutputFiles } from '../../lib/app';
+import { collectFindings } from '../../lib/core';
 import {
   Butane,
   HostsEntries,

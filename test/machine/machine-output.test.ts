@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 import { ClusterApp, SecretValue } from 'kvorum';
-import { collectFindings } from 'kvorum/core';
+import { collectFindings } from '../../lib/core';
 import { Hostname, HostsEntries, MachineConfig, MachineOs } from 'kvorum/machine';
 import type { FcosVersion, IMachinePart, MachineConfigProps, MachinePlatform } from 'kvorum/machine';
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { collectFindings } from 'kvorum/core';
+import { collectFindings } from '../../lib/core';
 import {
   BlockDevice,
   DataDisk,

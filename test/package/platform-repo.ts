@@ -30,7 +30,7 @@ export class PlatformRepo extends EmptyRepo {
     this.hasCdktf = true;
   }
 
-  /** Every subpath of the package whose peers are there, for example `./core`. */
+  /** Every subpath of the package whose peers are there, for example `./etcd`. */
   public get subpaths(): readonly string[] {
     const { exports } = JSON.parse(readFileSync(join(this.folder, 'node_modules/kvorum/package.json'), 'utf8')) as {
       exports: Record<string, { types?: string }>;

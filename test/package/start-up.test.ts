@@ -39,7 +39,7 @@ test('the library and the command together have one copy of each class', () => {
 
 test('the quick start runs no machine code, and loads no package that it does not need', () => {
   const report = `console.log(JSON.stringify({
-    codes: require('./node_modules/kvorum/build/bundle/kvorum.js').load['former/core']().findingTypes().map(({ code }) => code),
+    codes: require('./node_modules/kvorum/build/bundle/kvorum.js').load['core/index']().findingTypes().map(({ code }) => code),
     files: Object.keys(require.cache).filter((file) => /node_modules.(ignore|@peculiar)/.test(file)),
   }));`;
   const { codes, files } = JSON.parse(repo.node('-e', `${QUICK_START}${report}`).stdout) as Record<string, string[]>;
@@ -50,7 +50,9 @@ test('the quick start runs no machine code, and loads no package that it does no
 
 test('a program that imports a subpath knows the codes of all modules', () => {
   const listed = repo.node('node_modules/kvorum/build/cli/main.js', 'explain').stdout.match(/^KV\d{4}/gm);
-  const { stdout } = repo.node('-p', "require('kvorum/core').findingTypes().map(({ code }) => code).join()");
+  const script = `require('kvorum/etcd');
+    require('./node_modules/kvorum/build/bundle/kvorum.js').load['core/index']().findingTypes().map(({ code }) => code).join()`;
+  const { stdout } = repo.node('-p', script);
   expect(stdout.trim().split(',')).toEqual(listed);
 });
 
@@ -94,6 +96,6 @@ test('all subpaths share one copy of every class, including the machine module',
     let error;
     try { new SystemdUnit({ name: 'x' }); } catch (e) { error = e; }
     console.log(cluster.machine('m0') instanceof MachineConfig, error instanceof KvorumError,
-      require('kvorum/roles').ExistingHosts === ExistingHosts, require('kvorum/core').KvorumError === KvorumError);`;
-  expect(repo.node('-e', script)).toEqual({ status: 0, stdout: 'true true true true\n', stderr: '' });
+      require('kvorum/roles').ExistingHosts === ExistingHosts);`;
+  expect(repo.node('-e', script)).toEqual({ status: 0, stdout: 'true true true\n', stderr: '' });
 });

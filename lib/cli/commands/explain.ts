@@ -1,8 +1,6 @@
 import type { FindingType } from '../../core/errors/finding-type';
 import { acceptsAcknowledgement } from '../../core/errors/finding-type';
 import { inRussian, wantsRussian } from '../../core/errors/language';
-import type { RetiredCode } from '../../core/errors/retired-codes';
-import { retiredCode } from '../../core/errors/retired-codes';
 import { suggestSimilar } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { allCodes } from '../all-codes';
@@ -13,10 +11,10 @@ import { EXIT } from '../exit-codes';
 export function explain({ positionals, values }: Args<'explain'>, out: TextSink, err: TextSink): number {
   const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
   const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));
-  const found: (FindingType | RetiredCode)[] = positionals.length === 0 ? [...known.values()] : [];
+  const found: FindingType[] = positionals.length === 0 ? [...known.values()] : [];
   for (const given of positionals) {
     const code = given.toUpperCase().replace(/^(?=\d{4}$)/, 'KV');
-    const type = known.get(code) ?? retiredCode(code);
+    const type = known.get(code);
     if (type !== undefined) {
       found.push(type);
       continue;
@@ -31,8 +29,7 @@ export function explain({ positionals, values }: Args<'explain'>, out: TextSink,
   return isWhole ? EXIT.ok : EXIT.failure;
 }
 
-function toPlainObject(type: FindingType | RetiredCode): object {
-  if (!('level' in type)) return { ...type, retired: true };
+function toPlainObject(type: FindingType): object {
   const { code, level, title, explanation, fix, source } = type;
   return { code, level, title, explanation, fix, source, acknowledgeable: acceptsAcknowledgement(type) };
 }
@@ -41,20 +38,18 @@ function codeToAcknowledge({ code, _hasSubjects }: FindingType): string {
   return _hasSubjects === true ? `${code}:NAME` : code;
 }
 
-function explanationOf(kind: FindingType | RetiredCode): string {
-  if (!('level' in kind)) return `${kind.code} (retired): ${kind.title}\n\n${kind.explanation}\n`;
-  const acknowledge = acceptsAcknowledgement(kind)
-    ? `can be acknowledged: Findings.of(scope).acknowledge('${codeToAcknowledge(kind)}', 'reason')`
+function explanationOf(type: FindingType): string {
+  const acknowledge = acceptsAcknowledgement(type)
+    ? `can be acknowledged: Findings.of(scope).acknowledge('${codeToAcknowledge(type)}', 'reason')`
     : 'cannot be acknowledged: the program has to change';
-  const fix = kind.fix === undefined ? '' : `\n\nHow to fix it: ${kind.fix}.`;
-  return `${kind.code} (${kind.level}): ${kind.title}\n\n${kind.explanation}${fix}\n\nSource: ${kind.source}\nIt ${acknowledge}.\n`;
+  const fix = type.fix === undefined ? '' : `\n\nHow to fix it: ${type.fix}.`;
+  return `${type.code} (${type.level}): ${type.title}\n\n${type.explanation}${fix}\n\nSource: ${type.source}\nIt ${acknowledge}.\n`;
 }
 
-function russianExplanationOf(kind: FindingType | RetiredCode): string {
-  if (!('level' in kind)) return explanationOf(kind);
-  const { code, level, title, fix, explanation, source } = kind;
-  const acknowledge = acceptsAcknowledgement(kind)
-    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${codeToAcknowledge(kind)}', 'причина')`
+function russianExplanationOf(type: FindingType): string {
+  const { code, level, title, fix, explanation, source } = type;
+  const acknowledge = acceptsAcknowledgement(type)
+    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${codeToAcknowledge(type)}', 'причина')`
     : 'Подтвердить нельзя: нужно изменить программу';
   const head = `${code} (${level === 'error' ? 'ошибка' : 'предупреждение'}): ${title}`;
   return `${head}\n\nКак исправить: ${fix}.\n\nПодробнее (англ.): ${explanation}\n\nИсточник: ${source}\n${acknowledge}.\n`;

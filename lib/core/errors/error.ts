@@ -107,15 +107,6 @@ export class KvorumError extends Error {
     return this.#parts ?? [this];
   }
 
-  /**
-   * The individual errors, in an array-like object: see `all`.
-   *
-   * @deprecated Use `all`.
-   */
-  public get errors(): readonly KvorumError[] {
-    return unprintedList(this.all);
-  }
-
   /** Path of the construct, for example `prod/worker/Resource`. Empty if the error has no construct. */
   public get path(): string {
     return this.#path;
@@ -188,13 +179,6 @@ Object.defineProperty(KvorumError.prototype, Symbol.for('nodejs.util.inspect.cus
     return this.stack ?? this.message;
   },
 });
-
-/** A list with the methods of an Array. The runtime and test runners do not recognize it as an Array, so they do not print it. */
-function unprintedList<T>(items: readonly T[]): readonly T[] {
-  const hidden = { length: { value: items.length }, toJSON: { value: () => items } };
-  const spreads = { [Symbol.isConcatSpreadable]: { value: true } };
-  return Object.assign(Object.create(Array.prototype, { ...hidden, ...spreads }) as T[], { ...items });
-}
 
 /**
  * Joins errors: returns a single error unchanged, and otherwise one error that lists all of them in the order of their

@@ -1,4 +1,3 @@
-import { retiredCode } from './retired-codes';
 
 /**
  * The severity of a finding.
@@ -98,9 +97,6 @@ export function defineFinding(module: string, type: FindingType): FindingType {
         "Programs and other libraries do not define types here: they pass an object with a code of their own ('SHOP-1') " +
         'to Findings.report.',
     );
-  }
-  if (retiredCode(type.code) !== undefined) {
-    throw new Error(`the code ${type.code} is retired: it had another meaning`);
   }
   if (kinds.has(type.code)) {
     throw new Error(`the code ${type.code} is defined twice`);

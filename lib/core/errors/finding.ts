@@ -12,28 +12,6 @@ export interface Finding {
   readonly scope: IConstruct;
   /** The problem and its details. */
   readonly details: FindingDetails;
-  /**
-   * The definition of the code, in findings that the library returns.
-   *
-   * @deprecated Use `type`.
-   */
-  // Programs also create findings: they must be able to leave the field out, and to read it without a check.
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any
-  readonly kind?: any;
-}
-
-/**
- * A finding that has `kind` instead of `type`. Checks may still return it.
- *
- * @deprecated Return a `Finding`.
- */
-export interface FindingOfKind {
-  /** The definition of the code. */
-  readonly kind: FindingType;
-  /** The construct that the finding is about. */
-  readonly scope: IConstruct;
-  /** The problem and its details. */
-  readonly details: FindingDetails;
 }
 
 /** A finding that was accepted, and why. */
@@ -64,20 +42,6 @@ export type FindingCheck = () => readonly Finding[];
 /** The narrowest acknowledgement of a finding: `CODE:subject`, or its code if it has no subject. */
 export function qualifiedCode({ type, details }: Pick<Finding, 'type' | 'details'>): string {
   return details.subject === undefined ? type.code : `${type.code}:${details.subject}`;
-}
-
-/** Normalizes a finding that a check returned, replacing `kind` with `type`. */
-export function withType(returned: Finding | FindingOfKind): Finding {
-  const given = returned as unknown;
-  if (typeof given !== 'object' || given === null || 'type' in given || !('kind' in given)) return given as Finding;
-  const { kind, scope, details } = returned as FindingOfKind;
-  return { type: kind, scope, details };
-}
-
-/** Adds the deprecated `kind` field to a finding that is returned to a program. */
-export function withKind<T extends Finding>(finding: T): T {
-  // Not enumerable, so that it does not appear in copies or in JSON.
-  return Object.defineProperty({ ...finding }, 'kind', { value: finding.type });
 }
 
 /** The reason why a value is not a finding, or undefined if it is valid. */

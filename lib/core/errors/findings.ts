@@ -5,12 +5,11 @@ import { hasPlaceholder } from '../secrets/secret-value';
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { describe, KvorumError, raise } from './error';
-import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
-import { problemOf, qualifiedCode, withKind, withType } from './finding';
+import type { AcknowledgedFinding, Finding, FindingCheck, FindingSet } from './finding';
+import { problemOf, qualifiedCode } from './finding';
 import type { FindingType } from './finding-type';
 import { acceptsAcknowledgement, findingType, isAcknowledgeable, isForgedType } from './finding-type';
 import { reasonOf, show, typeName } from './format';
-import { retiredCode } from './retired-codes';
 import { printWarning } from './warn';
 
 interface Acknowledgement {
@@ -43,7 +42,7 @@ export class Findings {
   }
 
   private readonly reported: Finding[] = [];
-  private readonly checks: AnyCheck[] = [];
+  private readonly checks: FindingCheck[] = [];
   private readonly acknowledgements: Acknowledgement[] = [];
 
   private constructor(private readonly scope: IConstruct) {
@@ -63,8 +62,7 @@ export class Findings {
   public acknowledge(code: string, reason: string): void {
     const type = findingType(withoutSubject(code));
     // Codes from other libraries are only known once they are reported. A code that is never reported causes a warning.
-    const isKnown = type !== undefined || retiredCode(code) !== undefined;
-    if (!isKnown && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
+    if (type === undefined && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
       raise(new KvorumError(CORE.unknownCode, this.scope, { message: 'the code does not exist', given: show(code) }));
     }
     if (type !== undefined && !acceptsAcknowledgement(type)) {
@@ -107,9 +105,9 @@ export class Findings {
   /**
    * Adds a check that runs at synth.
    *
-   * @param check A `FindingCheck`, called once per synth. Its findings may be about any construct.
+   * @param check Called once per synth. Its findings may be about any construct.
    */
-  public addCheck(check: () => readonly (Finding | FindingOfKind)[]): void {
+  public addCheck(check: FindingCheck): void {
     if (typeof check !== 'function') {
       const details = { message: `the check is ${typeName(check)}`, allowed: 'a function' };
       raise(new KvorumError(CORE.wrongType, this.scope, details));
@@ -133,8 +131,7 @@ export class Findings {
     };
     for (const check of this.checks) {
       try {
-        for (const returned of whileChecking(check)) {
-          const finding = withType(returned);
+        for (const finding of whileChecking(check)) {
           const problem = problemOf(finding);
           if (problem !== undefined) giveUp(problem);
           else if (isForgedType(finding.type)) errors.push(forgedTypeError(finding));
@@ -161,16 +158,14 @@ function withoutSubject(given: string): string {
   return code !== undefined && findingType(code)?._hasSubjects === true ? code : given;
 }
 
-type AnyCheck = Parameters<Findings['addCheck']>[0];
-
 // Module state rather than an argument, because a check may call the public `addCheck` on any construct.
 let checksRunning = false;
 
-function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
+function whileChecking(check: FindingCheck): readonly Finding[] {
   checksRunning = true;
   try {
     const found: unknown = check();
-    if (Array.isArray(found)) return found as ReturnType<AnyCheck>;
+    if (Array.isArray(found)) return found as readonly Finding[];
     throw new TypeError(`it returned ${typeName(found)} where a list of findings is expected`);
   } finally {
     checksRunning = false;
@@ -261,20 +256,18 @@ function classifyFindings(constructs: readonly IConstruct[], found: readonly Fin
     if (match !== undefined) {
       used.add(match.acknowledgement);
       const { reason } = match.acknowledgement;
-      acknowledged.push(withKind({ ...finding, reason, acknowledgedAt: match.at.node.path }));
+      acknowledged.push({ ...finding, reason, acknowledgedAt: match.at.node.path });
     } else if (finding.type.level === 'error') {
       errors.push(new KvorumError(finding.type, finding.scope, finding.details));
     } else {
-      warnings.push(withKind(finding));
+      warnings.push(finding);
     }
   }
   for (const scope of constructs) {
     for (const a of (scope as { [FINDINGS]?: Findings })[FINDINGS]?._acknowledgements() ?? []) {
       if (used.has(a)) continue;
-      const isRetired = retiredCode(a.code) !== undefined;
-      const message = isRetired ? `the code ${a.code} is retired` : `no finding here has the code ${a.code}`;
-      const details = { message, given: a.code, ...(isRetired && { fix: 'remove the acknowledgement' }) };
-      warnings.push(withKind({ type: CORE.unusedAcknowledgement, scope, details }));
+      const details = { message: `no finding here has the code ${a.code}`, given: a.code };
+      warnings.push({ type: CORE.unusedAcknowledgement, scope, details });
     }
   }
   return { errors, warnings, acknowledged };

@@ -2,7 +2,6 @@ import { toPrintable } from '../../core/errors/printable';
 import { withValues } from '../../core/output/bash-source';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { defineFail, prelude } from '../../core/output/prelude';
-import { createsMachines as infrastructureCreatesMachines } from '../../roles/former-strategies';
 import type { PlannedHost } from '../../roles/plans';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import { LIST_BUDGETS } from '../../runbooks/steps/drain';
@@ -45,7 +44,7 @@ export function applyScriptPath(layout: ClusterLayout): string {
 
 /** Whether the infrastructure creates and starts the machines. */
 export function createsMachines({ input }: ClusterLayout): boolean {
-  return infrastructureCreatesMachines(input.infrastructure);
+  return input.infrastructure !== undefined && input.infrastructure.createsMachines !== false;
 }
 
 /** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers if they have any, and joins or updates them. */

@@ -26,15 +26,6 @@ export class ReportEntry {
     public readonly column: number | undefined,
   ) {}
 
-  /**
-   * The definition of its code.
-   *
-   * @deprecated Use `type`.
-   */
-  public get kind(): FindingType {
-    return this.type;
-  }
-
   /** Stable code, for example `KV5302`. */
   public get code(): string {
     return this.type.code;

@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import * as fc from 'fast-check';
 import { ClusterApp, Findings, SecretValue } from 'kvorum';
 import type { KvorumError } from 'kvorum';
-import { findingTypes, isAcknowledgeable } from 'kvorum/core';
+import { findingTypes, isAcknowledgeable } from '../../../lib/core';
 import { DeckhouseRelease, ModuleConfig, SSHCredentials } from 'kvorum/deckhouse';
 
 import type { PlatformKind } from '../../../lib/deckhouse/kinds/kind';

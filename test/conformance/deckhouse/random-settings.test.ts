@@ -3,8 +3,8 @@ import type { Construct } from 'constructs';
 import * as fc from 'fast-check';
 import { load } from 'js-yaml';
 import { ClusterApp, ExistingHosts, Findings, KvorumError, MultiMasterCluster } from 'kvorum';
-import { collectFindings, findingTypes, isAcknowledgeable } from 'kvorum/core';
-import type { Replicas } from 'kvorum/topology';
+import { collectFindings, findingTypes, isAcknowledgeable } from '../../../lib/core';
+import type { Replicas } from '../../../lib/topology';
 import type { DhctlDocument } from 'kvorum/deckhouse';
 import {
   CertManager,

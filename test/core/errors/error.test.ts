@@ -155,13 +155,7 @@ describe('many errors', () => {
     expect([joined.code, joined.path]).toEqual(['KV1234', 'a']);
   });
 
-  test('can be used as a list under their former name', () => {
-    const { errors } = joinErrors([a, b]);
-    expect([errors.length, errors[1], errors.map((e) => e.path), errors.filter((e) => e === b)]).toEqual([
-      ...[2, b, ['a', 'b'], [b]],
-    ]);
-    expect([...errors, ...[a].concat(errors)]).toEqual([a, b, a, a, b]);
-    expect(JSON.stringify(errors)).toBe(JSON.stringify([a, b]));
+  test('are printed once by the runtime', () => {
     expect(inspect(joinErrors([a, b])).match(/\[a\]: at a/g)).toHaveLength(1);
   });
 

@@ -199,29 +199,3 @@ describe('under a plain cdk8s.App', () => {
     expect(() => app.synth()).toThrow('KV1492 [prod]: thrown');
   });
 });
-
-describe('kind, the former name of type', () => {
-  test('is accepted from checks, and can be read from findings', () => {
-    Findings.of(prod).addCheck(() => [{ kind: warning, scope: worker, details: { message: 'noticed' } }]);
-    Findings.of(prod).addCheck(() => [{ kind: advice, scope: prod, details: { message: 'advised' } }]);
-    Findings.of(prod).acknowledge(advice.code, 'so be it');
-    const { warnings, acknowledged, errors } = collectFindings(root);
-    expect(warnings).toEqual([{ type: warning, scope: worker, details: { message: 'noticed' } }]);
-    expect([warnings[0]?.kind, acknowledged[0]?.kind, errors]).toEqual([warning, advice, []]);
-  });
-
-  test('does not bypass the validation of a finding', () => {
-    Findings.of(prod).addCheck(() => [{ kind: 'KV1490' as never, scope: worker, details: { message: 'noticed' } }]);
-    expect(collectFindings(root).errors.map(({ code }) => code)).toEqual(['KV1006']);
-  });
-});
-
-test('a retired code can be acknowledged, with a warning, and is never used again', () => {
-  Findings.of(prod).acknowledge('KV3824', 'bashible adds the line');
-  const { errors, warnings } = collectFindings(root);
-  expect([errors, warnings.map(formatWarning)]).toEqual([
-    [],
-    ['warning KV1004 [prod]: the code KV3824 is retired\n  given:   KV3824\n  change:  remove the acknowledgement'],
-  ]);
-  expect(() => defineFinding('deckhouse', { ...warning, code: 'KV3824' })).toThrow('is retired');
-});

@@ -5,8 +5,6 @@ export const codesOf = (check: FindingCheck): string[] => check().map((finding) 
 export function addChecks(findings: Findings, check: FindingCheck, { type, scope, details }: Finding): void {
   findings.addCheck(check);
   findings.addCheck(() => [{ type, scope, details }]);
-  // The form of the first release.
-  findings.addCheck(() => [{ kind: type, scope, details }]);
   // @ts-expect-error a finding needs a type
   findings.addCheck(() => [{ scope, details }]);
 }
