@@ -80,9 +80,7 @@ describe('kvorum butane, as a command', () => {
     );
     writeFileSync(join(folder, 'c.ign'), '{"ignition":{"version":"3.9.0"}}');
     expect(kvorum(['ignition', 'validate', 'a.ign'])).toMatchObject({ status: 0, stdout: '', stderr: '' });
-    // Without an effect, as ever.
-    expect(kvorum(['ignition', 'validate', '-p', '-o', 'x', 'a.ign'])).toMatchObject({ status: 0, stderr: '' });
-    expect(kvorum(['ignition', 'validate', '--help']).stdout).not.toContain('--pretty');
+    expect(kvorum(['ignition', 'validate', '-o', 'x', 'a.ign'])).toMatchObject({ status: 64 });
     expect(kvorum(['ignition', 'validate', '--raw-errors', '-'], '{"ignition":')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('unexpected end of JSON input'),

@@ -574,7 +574,6 @@ export const COMMANDS = {
     summary: 'check an Ignition config, with the messages of ignition-validate',
     details: IGNITION,
     options: { 'raw-errors': rawErrors, json },
-    ignored: { pretty: { type: 'boolean', short: 'p' }, output: { type: 'string', short: 'o' } },
   },
   'ignition merge': {
     positionals: 'PARENT CHILD...',

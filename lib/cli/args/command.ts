@@ -28,6 +28,4 @@ export interface Command {
   readonly options: Readonly<Record<string, Option>>;
   /** Whether everything after its first positional argument is for another program, options included. */
   readonly forwardsArguments?: boolean;
-  /** Options that are accepted for compatibility but have no effect. Scripts may pass them, but help does not list them. */
-  readonly ignored?: Readonly<Record<string, Pick<Option, 'type' | 'short'>>>;
 }

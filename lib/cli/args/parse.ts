@@ -24,14 +24,14 @@ export interface Args<N extends CommandName> {
  * @throws UsageError for unknown options and invalid values.
  */
 export function parse<N extends CommandName>(name: N, args: readonly string[]): Args<N> | undefined {
-  const { options, ignored, forwardsArguments }: Command = COMMANDS[name];
+  const { options, forwardsArguments }: Command = COMMANDS[name];
   const ownCount = forwardsArguments === true ? countOwnArguments(args, options) : args.length;
   let parsed;
   try {
     parsed = parseArgs({
       args: args.slice(0, ownCount),
       allowPositionals: true,
-      options: { ...options, ...ignored, help: { type: 'boolean', short: 'h' } },
+      options: { ...options, help: { type: 'boolean', short: 'h' } },
     });
   } catch (e) {
     throw new UsageError(optionProblem(name, e as Error));

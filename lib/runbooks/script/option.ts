@@ -23,7 +23,7 @@ export interface ScriptOption {
    * - `folder`: an existing folder.
    * - `time`: a time such as `2026-03-01 10:00`, or anything else that GNU date parses, stored as seconds since 1970.
    * - `word`: letters, digits and . _ - only.
-   * - `flag`: a word that may be left out, and is then `yes`.
+   * - `flag`: takes no value. Its variable is `yes` if it is given.
    */
   readonly type: 'master' | 'masters' | 'host' | 'names' | 'address' | 'file' | 'folder' | 'time' | 'word' | 'flag';
   /**
@@ -68,10 +68,10 @@ export function variableOf({ name, variable = name }: ScriptOption): string {
 
 /** The branch of the script's `case` that reads an option. */
 export function branchOf(option: ScriptOption): string {
-  const take = `${variableOf(option)}=$2 && shift`;
+  const variable = variableOf(option);
   return option.type === 'flag'
-    ? `--${option.name}) if [[ \${2--} = -* ]]; then ${variableOf(option)}=yes; else ${take}; fi ;;`
-    : `--${option.name}) value "$@" && ${take} ;;`;
+    ? `--${option.name}) ${variable}=yes ;;`
+    : `--${option.name}) value "$@" && ${variable}=$2 && shift ;;`;
 }
 
 /** Code that sets an option's default, and rejects a value of the wrong type. */
@@ -85,11 +85,12 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     otherwise === undefined
       ? `if [ -z "$${variable}" ]; then refuse '--${name} is missing'; fi`
       : `if [ -z "$${variable}" ]; then ${variable}=${otherwise}; fi`;
+  if (type === 'flag') return [missing];
   const known = (option.hosts ?? []).join(' ');
   const eachOf = (names: string): string =>
     `for one in \${${variable}//,/ }; do if [[ " ${names} " != *" $one "* ]]; then refuse "--${name}: $one is not one of ${names}"; fi; done`;
   const word = `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ - are allowed"; fi`;
-  const checks: Readonly<Record<ScriptOption['type'], string>> = {
+  const checks: Readonly<Record<typeof type, string>> = {
     master: `case " ${masters}  " in *" $${variable} "*) ;; *) refuse "--${name}: $${variable} is not one of ${masters}" ;; esac`,
     masters: eachOf(masters),
     names: eachOf(known),
@@ -101,7 +102,6 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $(show_path "$${variable}") is not a directory"; fi`,
     time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(parse_time "$${variable}") || refuse "--${name}: not a valid date or time"; fi`,
     word,
-    flag: word,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };
   return otherwise === "''" ? [checks[type]] : [missing, checks[type]];

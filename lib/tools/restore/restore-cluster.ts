@@ -140,7 +140,7 @@ async function runOnExistingMasters(run: ApplyRun, restore: Task): Promise<void>
 function restoreTask(cluster: ClusterOutput, snapshot: string, { isForeign, round }: RestoreOptions): Task {
   const task = runbookTask(cluster, 'restore-cluster', 'Restore the snapshot', [
     ...['--snapshot', snapshot],
-    ...(isForeign ? ['--foreign', 'yes'] : []),
+    ...(isForeign ? ['--foreign'] : []),
     ...(round === undefined ? [] : ['--round', round]),
   ]);
   if (task === undefined) {

@@ -45,7 +45,7 @@ describeConformance('kvorum restore', restoreNeeds, () => {
     toy.on('status', 'exit 4');
     expect(await restore('moved --foreign --round 2 --wait 1')).toMatchObject({ code: 4 });
     expect([...new Set(toy.ran())]).toEqual(['restore-cluster', 'status']);
-    expect(toy.read('given-restore-cluster')).toBe(`--snapshot ${at('moved')} --foreign yes --round 2 \n`);
+    expect(toy.read('given-restore-cluster')).toBe(`--snapshot ${at('moved')} --foreign --round 2 \n`);
   });
 
   test('creates nothing while a master has data or does not answer', async () => {

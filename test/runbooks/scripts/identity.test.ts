@@ -86,9 +86,12 @@ describe.each([
 
   test("needs --foreign for another cluster's snapshot", async () => {
     expect(await restore(OTHER)).toMatchObject({ code: 10, stderr: saying('the snapshot is of another cluster') });
-    for (const given of ['--foreign', '--foreign --round 2', '--foreign yes'])
+    for (const given of ['--foreign', '--foreign --round 2'])
       expect(await restore(OTHER, given.split(' '))).toMatchObject({ code: 0 });
-    expect(await restore(OTHER, ['--foreign', 'no'])).toMatchObject({ code: 10 });
+    expect(await restore(OTHER, ['--foreign', 'no'])).toMatchObject({
+      code: 10,
+      stderr: saying('no is not an option'),
+    });
     expect(await restore(`${OTHER} clusterID: ${OWN}`)).toMatchObject({ code: 10 });
     expect(await restore('')).toMatchObject({ code: 0 });
   });

@@ -80,6 +80,8 @@ check_runs() {
     if is_unfinished "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
+      # A journal of 0.5.0 or earlier may have a value after this flag.
+      given=${given/--foreign yes/--foreign}
       unfinished=$name
       found runbook-unfinished "$RANK_UNFINISHED_RUNBOOK" note '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "$(tagged_runbook "$name" "$given")"
     fi

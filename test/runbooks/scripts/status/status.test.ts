@@ -70,6 +70,16 @@ describe('for the whole cluster it reports', () => {
       [['replace-master was started and has not finished', './replace-master.sh --dead master-2']],
     ],
     [
+      'the current spelling of a flag that an earlier journal has with a value',
+      () =>
+        world.keep(
+          'restore-cluster.journal',
+          '2026-12-22T00:00:00Z restore-cluster 12ab --foreign yes --round 2\n2026-12-22T00:00:00Z begins stop\n',
+        ),
+      0,
+      [['restore-cluster was started and has not finished', './restore-cluster.sh --foreign --round 2']],
+    ],
+    [
       'so, too, of a run of an earlier release, whose options nobody has kept',
       () =>
         world.keep('free-space.journal', '2026-12-22T00:00:00Z free-space 12ab\n2026-12-22T00:00:00Z begins compact\n'),
