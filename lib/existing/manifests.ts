@@ -180,11 +180,7 @@ export class Manifests extends Construct {
     );
     const release = target && describingRelease(source, target);
     const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');
-    const { fields, warnings } = withSecretValues(
-      source,
-      options.strictSecrets === true,
-      'kvorumOutdir' in this.node.root,
-    );
+    const { fields, warnings } = withSecretValues(source, options.strictSecrets === true);
     const props = { ...fields, apiVersion: source.apiVersion, kind: source.kind };
     const made =
       release === undefined

@@ -12,25 +12,18 @@ import { isExemptByDefault, isSecretByDefault } from './default-secret-fields';
 import { mapObjectLeaves, plainSecretWarning } from './object-secrets';
 import { referenceTo, variableName, variablesIn, withReferences } from './secret-text';
 
-// Secrets that 0.3.0 did not recognize. Where they cannot be hidden, they must not stop a program that worked.
-const RECOGNIZED_LATER = /(?:peer|require)pass|token_secret|bgp[_-]?peers/i;
-
 /**
  * The fields of an object with its secrets as `SecretValue`s, and a warning for each secret in plain text.
  *
  * @param isStrict The option `strictSecrets` of `Manifests`.
- * @param hasSecretFile Whether the app can write secrets.
  */
 export function withSecretValues(
   source: SourceObject,
   isStrict: boolean,
-  hasSecretFile: boolean,
 ): { readonly fields: Fields; readonly warnings: readonly Diagnostic<ObjectPlace>[] } {
   const warnings: Diagnostic<ObjectPlace>[] = [];
   const fields = mapObjectLeaves(source, (leaf, secret) => {
-    const canHide = hasSecretFile && leaf.path[0] !== 'metadata';
-    const usesStrictRule = isStrict && (canHide || !RECOGNIZED_LATER.test(`${leaf.key} ${leaf.value}`));
-    const isHidden = usesStrictRule
+    const isHidden = isStrict
       ? secret !== undefined
       : !isExemptByDefault(source) && (variablesIn(String(leaf.value)).length > 0 || isSecretByDefault(source, leaf));
     if (secret !== undefined && secret.plain.length > 0) warnings.push(warningAbout(source, leaf, isHidden));

@@ -46,14 +46,19 @@ describe('Manifests', () => {
     expect(app.synthYaml()).toContain('client-tls');
   });
 
+  it('with strictSecrets hides a password in an argument', () => {
+    const app = ClusterApp.forTesting();
+    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(REDIS), { strictSecrets: true });
+    expect(collectFindings(app).warnings.map(({ type }) => type.code)).toEqual(['KV9006']);
+    expect(app.synthYaml()).not.toContain('hunter22');
+  });
+
   it.each([
-    ['hides it', () => ClusterApp.forTesting(), REDIS, 'KV9006'],
-    ['only warns in a plain App', () => Testing.app(), REDIS, 'KV9040'],
-    ['only warns in an annotation', () => ClusterApp.forTesting(), annotated('peerpass', 'hunter22'), 'KV9040'],
-  ])('with a secret that 0.3.0 did not recognize %s', (_, newApp, object, code) => {
+    ['in a plain App', () => Testing.app(), REDIS, 'KV1104'],
+    ['in an annotation', () => ClusterApp.forTesting(), annotated('peerpass', 'hunter22'), 'KV1105'],
+  ])('with strictSecrets rejects a secret that cannot be hidden %s', (_, newApp, object, code) => {
     const app = newApp();
     Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(object), { strictSecrets: true });
-    expect(collectFindings(app).warnings.map(({ type }) => type.code)).toEqual([code]);
-    expect(app.synthYaml().includes('hunter22')).toBe(code === 'KV9040');
+    expect(() => app.synthYaml()).toThrow(code);
   });
 });
