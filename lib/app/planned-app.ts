@@ -18,15 +18,17 @@ export const PLANNED_APP = 'app.json';
 
 /** The information about an app that the command needs. */
 export interface PlannedApp {
+  /** The version of the program's library. The command reads only the plan of its own version. */
+  readonly library: string;
   /** The absolute path of the lock; null when the program compares nothing. */
   readonly lock: string | null;
   /** The folder to which a synth would write the clusters' files, as the program specifies it. */
   readonly output: string;
-  /** The other output folders, by their names in the report. Earlier releases leave them out. */
-  readonly folders?: { readonly manifests: string; readonly terraform: string };
-  /** The steps of its clusters. Left out by earlier releases, and if a report has them. */
+  /** The other output folders, by their names in the report. */
+  readonly folders: { readonly manifests: string; readonly terraform: string };
+  /** The steps of its clusters. Left out if a report has them. */
   readonly steps?: readonly StepPhase[];
-  /** The constructs that write its objects. Left out by earlier releases, and if no output is written. */
+  /** The constructs that write its objects. Left out if no output is written. */
   readonly constructs?: readonly ObjectConstruct[];
   /** The codes of its errors. */
   readonly errors: readonly string[];

@@ -6,6 +6,7 @@ import type { IConstruct } from 'constructs';
 import type { KvorumError } from '../core';
 import { stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
+import { LIBRARY_VERSION } from '../core/version';
 import { markedClusterOf } from '../topology/cluster-mark';
 import { wantedDriftAt } from './drift';
 import type { ObjectConstruct, PlannedApp, PlannedObjects } from './planned-app';
@@ -42,6 +43,7 @@ export function reportPlan(
   }: Pick<PlannedApp, 'steps' | 'constructs'> & { readonly objects?: readonly PlannedObjects[] },
 ): void {
   const about: PlannedApp = {
+    library: LIBRARY_VERSION,
     lock: app.lockFile === undefined ? null : resolve(app.lockFile),
     output: app.kvorumOutdir,
     folders: { manifests: app.outdir, terraform: app.terraformOutdir },

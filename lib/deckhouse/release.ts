@@ -97,7 +97,7 @@ export class DeckhouseRelease {
   public static find(scope: IConstruct): DeckhouseRelease | undefined {
     for (let at: IConstruct | undefined = requireConstruct(scope); at !== undefined; at = scopeOf(at)) {
       const release = (at as { [RELEASE_OF]?: DeckhouseRelease })[RELEASE_OF];
-      if (release !== undefined) return ownRelease(release);
+      if (release !== undefined) return release;
     }
     return undefined;
   }
@@ -204,7 +204,7 @@ export class DeckhouseRelease {
 /** The release that a construct is written for: the given one, else that of its scope. */
 export function targetOf(scope: IConstruct, release: unknown): DeckhouseRelease {
   if (release === undefined) return DeckhouseRelease.for(scope);
-  if (DeckhouseRelease.isDeckhouseRelease(release)) return ownRelease(release);
+  if (DeckhouseRelease.isDeckhouseRelease(release)) return release;
   return raise(
     new KvorumError(CORE.wrongType, scope, {
       message: 'the release is not a DeckhouseRelease',
@@ -213,13 +213,6 @@ export function targetOf(scope: IConstruct, release: unknown): DeckhouseRelease 
       allowed: "DeckhouseRelease.V1_76, or DeckhouseRelease.of('1.76')",
     }),
   );
-}
-
-/** The same release with the methods of this library, which an older copy of it may lack. */
-export function ownRelease(release: DeckhouseRelease): DeckhouseRelease {
-  const { version, patch } = release;
-  if (release instanceof DeckhouseRelease) return release;
-  return DeckhouseRelease.of(patch === undefined ? version : `${version}.${patch}`);
 }
 
 function deckhouseMinor(version: unknown): number | undefined {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ApiObject, Chart } from 'cdk8s';
 import { ClusterApp, MultiMasterCluster, OutputFile, SecretValue } from 'kvorum';
 
+import { LIBRARY_VERSION } from '../../lib/core/version';
 import { entriesOf, freshFolder, pathsBelow } from '../support/folders';
 import { silentStderr, stderrOf } from '../support/stderr';
 
@@ -29,6 +30,7 @@ it('reports the record of each cluster, and writes nothing into its own folders'
   program().synth();
   expect(pathsBelow(asked())).toEqual(['000001/app.json', '000001/prod/shape.json']);
   expect(aboutOf('000001')).toEqual({
+    library: LIBRARY_VERSION,
     steps: [expect.objectContaining({ path: 'prod:apply' })],
     lock: join(folder(), 'kvorum.lock.json'),
     output: join(folder(), 'prod/kvorum.out'),

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 
 import { collectFindings, Findings } from '../../lib/core';
 import { ExistingObjects } from '../../lib/deckhouse/existing-objects';
-import { DeckhouseRelease, targetOf } from '../../lib/deckhouse/release';
+import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { group } from './objects';
 import { refusals } from '../support/errors';
 import { acknowledged, found } from '../support/findings';
@@ -162,13 +162,6 @@ describe('the release of a scope', () => {
     const chart = new Chart(app, 'c');
     group(chart, 'a', STATIC);
     expect(acknowledged([chart, app][level]!, 'KV3002')).toEqual([]);
-  });
-
-  it('may come from an older copy of the library, which knows no features', () => {
-    const chart = new Chart(Testing.app(), 'c');
-    const older = { [Symbol.for('kvorum/DeckhouseRelease')]: true, version: '1.75' };
-    DeckhouseRelease.prototype.setFor.call(older, chart);
-    expect([undefined, older].map((given) => targetOf(chart, given).has('etcdArbiter'))).toEqual([true, true]);
   });
 
   it('does not make the scope itself a release', () => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { WantedDrift } from '../../app/drift';
@@ -105,9 +105,7 @@ function checkIdentity(cluster: RecordedCluster, kubectl: Kubectl, err: TextSink
 }
 
 function readPlannedObjects({ folder }: AppPlan): readonly PlannedObjects[] {
-  const path = join(folder, PLANNED_OBJECTS);
-  if (!existsSync(path)) throw new CommandError('the program uses an older kvorum than this command: update it');
-  return JSON.parse(readFileSync(path, 'utf8')) as readonly PlannedObjects[];
+  return JSON.parse(readFileSync(join(folder, PLANNED_OBJECTS), 'utf8')) as readonly PlannedObjects[];
 }
 
 /** The objects of one cluster, plus the app's objects that belong to no cluster. */

@@ -110,8 +110,6 @@ export async function synthesizeAgain(
 /** Reads what a synth has written for one cluster of an app. */
 export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): ClusterOutput {
   if (app.lock === null) throw new CommandError(`apply needs a lock, but the app of ${name} has \`lock: false\``);
-  if (app.folders === undefined)
-    throw new CommandError('the program uses a version of kvorum without apply: update it');
   const lockPath = relative('.', app.lock);
   const deployed = Lock.read(lockPath)?._moved(name, wanted.moved ?? {}).record;
   const { files, phases } = JSON.parse(readFileSync(join(app.output, 'report.json'), 'utf8')) as Report;

@@ -60,7 +60,7 @@ export async function healthProblems(run: ApplyRun): Promise<readonly string[]> 
     isBackupProblem(finding) || isAboutSilentWorker(run, finding) || isAboutNodeChange(run, finding);
   const replacesCapacity = addsWorker(run.cluster) && problems.some((finding) => isAboutSilentWorker(run, finding));
   const blocking = problems.filter(
-    (finding) => !isTolerated(finding) && !(replacesCapacity && LOST_PODS.includes(finding.id ?? '')),
+    (finding) => !isTolerated(finding) && !(replacesCapacity && LOST_PODS.includes(finding.id)),
   );
   if (problems.length > 0 && blocking.length === 0) {
     run.log.write(problems.map((finding) => `warning: ${describeFinding(finding)}\n`).join(''));
@@ -88,7 +88,7 @@ export function plansRepair({ rows }: ClusterOutput, findings: readonly StatusFi
 function repairs({ runbook, target, effect }: Row, { repair, hosts }: StatusFinding): boolean {
   if (runbook === undefined || effect !== 'needs a runbook') return false;
   const host = hostOfTarget(target, PLATFORMS);
-  return repair?.runbooks.includes(runbook) === true || (hosts.length === 1 && hosts[0] === host);
+  return repair.runbooks.includes(runbook) || (hosts.length === 1 && hosts[0] === host);
 }
 
 /** A failing backup does not make the cluster fragile, and only its next run clears the finding. */

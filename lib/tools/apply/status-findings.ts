@@ -1,12 +1,12 @@
 import { isPlain } from '../../core/schema/type-guards';
 
-/** A finding of `status.sh --json`. The script of an older library version has neither `id` nor `repair`. */
+/** A finding of `status.sh --json`. */
 export interface StatusFinding {
-  readonly id?: string;
+  readonly id: string;
   readonly severity: 'note' | 'problem' | 'unknown';
   readonly hosts: readonly string[];
   readonly message: string;
-  readonly repair?: { readonly runbooks: readonly string[] };
+  readonly repair: { readonly runbooks: readonly string[] };
 }
 
 /** The findings, most urgent first. Empty if the script failed before it printed them. */

@@ -6,6 +6,7 @@ import type { PlannedApp } from '../../app/planned-app';
 import { PLAN_FOLDER, PLAN_OUTPUT, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
 import { styleOf, styleVariables } from '../../core/terminal/style';
+import { LIBRARY_VERSION } from '../../core/version';
 import { CommandError } from '../system/errors';
 import type { ShellOptions } from '../system/shell';
 import { runShell } from '../system/shell';
@@ -39,7 +40,8 @@ export interface ProgramOptions extends Omit<ShellOptions, 'env'> {
  *
  * @param read Reads the plan. The folder is removed afterwards.
  * @param err Receives the program's messages.
- * @throws CommandError if the program fails, times out, or has no app. Changes that a cluster rejects are in the plan.
+ * @throws CommandError if the program fails, times out, has no app, or uses another version of the library. Changes that
+ * a cluster rejects are in the plan.
  */
 export async function planProgram<T>(
   program: Program,
@@ -60,6 +62,7 @@ export async function planProgram<T>(
       problem = e;
     }
     const apps = appsIn(place);
+    apps.forEach(checkLibraryVersion);
     const codes = [...new Set(apps.flatMap(({ errors }) => errors))];
     const isRefused = codes.length > 0 && codes.every((code) => code === CHANGES.refused.code);
     if (isRefused || (codes.length > 0 && options.allowsErrors === true)) return read(apps);
@@ -88,6 +91,14 @@ async function run(command: string, options: ProgramOptions & Pick<Program, 'env
     isLate
       ? `\`${command}\` did not finish within ${options.seconds} seconds: raise the limit with --timeout`
       : `\`${command}\` failed${status === null ? '' : ` with exit code ${status}`}, so there is no plan`,
+  );
+}
+
+/** The plan's files have no stable format. Releases before 0.6.0 do not write their version. */
+function checkLibraryVersion({ library = '0.5.0 or earlier' }: Partial<PlannedApp>): void {
+  if (library === LIBRARY_VERSION) return;
+  throw new CommandError(
+    `the program uses kvorum ${library}, but this command is kvorum ${LIBRARY_VERSION}: run \`npm install\`, and start the project's own command with \`npx kvorum\``,
   );
 }
 

@@ -43,7 +43,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     rmSync(toy.at(`hosts/${ADDRESSES.w1}`));
     await setReady('w1', 'Unknown');
     const ids = ['worker-unreachable', ...otherFindings];
-    const findings = ids.map((id) => ({ id, severity: 'problem', hosts: [], message: id }));
+    const findings = ids.map((id) => ({ id, severity: 'problem', hosts: [], message: id, repair: { runbooks: [] } }));
     toy.on('status', `echo '${JSON.stringify({ findings })}'; exit 4`);
   }
 
@@ -225,7 +225,9 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     });
 
     it('is delivered to a host that has missed it', async () => {
-      const findings = [{ id: 'ca-undelivered', severity: 'problem', hosts: ['w1'], message: '' }];
+      const findings = [
+        { id: 'ca-undelivered', severity: 'problem', hosts: ['w1'], message: '', repair: { runbooks: [] } },
+      ];
       toy.on('status', `echo '${JSON.stringify({ findings })}'; exit 4`);
       deliverBy('rm on-status');
       expect([(await apply()).code, deliveries()]).toEqual([0, 1]);
@@ -247,7 +249,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
 
     /** status.sh has this finding until the runbook has run. */
     function report(id: string): void {
-      const findings = [{ id, severity: 'problem', hosts: [], message: id }];
+      const findings = [{ id, severity: 'problem', hosts: [], message: id, repair: { runbooks: [] } }];
       toy.on('status', `echo '${JSON.stringify({ findings })}'; exit 4`);
       toy.on(RUNBOOK, `echo END plan > ${journal(RUNBOOK)}; rm on-status`);
       toy.ran();

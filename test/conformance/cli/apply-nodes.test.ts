@@ -238,7 +238,9 @@ describeConformance('the labels and taints of kvorum apply', { judges: [...apiSe
     lock.clusters.toy.fields['machine/w1 labels'].obstacle = 'risky';
     toy.write(LOCK, JSON.stringify(lock));
     const reportUntilLabeled = (id: string): void => {
-      const status = JSON.stringify({ findings: [{ id, severity: 'problem', hosts: ['w0'], message: id }] });
+      const status = JSON.stringify({
+        findings: [{ id, severity: 'problem', hosts: ['w0'], message: id, repair: { runbooks: [] } }],
+      });
       toy.on('status', `kubectl get node w0 --show-labels | grep -q tier= || { echo '${status}'; exit 4; }`);
     };
     edit(GOLD.wish);

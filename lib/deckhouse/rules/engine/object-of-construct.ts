@@ -5,7 +5,7 @@ import { renderedManifest } from '../../../core/output/rendered';
 import { snapshot } from '../../../core/schema/snapshot';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { FieldValues } from '../../kinds/kind';
-import { DeckhouseRelease, ownRelease } from '../../release';
+import { DeckhouseRelease } from '../../release';
 import { objectView } from './object-view';
 import type { RenderedObject } from './rendered-object';
 import { isOfDeckhouse } from './rendered-object';
@@ -30,7 +30,7 @@ export function renderedObjectOf(scope: IConstruct): RenderedObject<FieldValues>
   // A patch can set a field to null after rendering has dropped nulls. Such a field counts as absent.
   const present =
     own || isOfDeckhouse({ own, manifest }) ? (snapshot(manifest, scope.node.path) as typeof manifest) : manifest;
-  const release = own ? ownRelease(scope.release) : (DeckhouseRelease.find(scope) ?? DeckhouseRelease.DEFAULT);
+  const release = own ? scope.release : (DeckhouseRelease.find(scope) ?? DeckhouseRelease.DEFAULT);
   return { ...objectView(present, release), scope, own, manifest: present };
 }
 

@@ -63,7 +63,7 @@ export function reviewNodes(run: ApplyRun, lines: readonly NodeChange[], objects
 /** Whether a finding is about labels or taints that this run has offered to change. It must not block the run. */
 export function isAboutNodeChange(
   { cluster, firstDeliveries: { nodes, withheld } }: ApplyRun,
-  { id = '', hosts }: StatusFinding,
+  { id, hosts }: StatusFinding,
 ): boolean {
   const planned = cluster.rows.flatMap((row) => changedNode(row) ?? []);
   const changing = [...planned, ...(nodes?.changed ?? []), ...(nodes?.overwritten ?? [])];

@@ -71,7 +71,7 @@ export async function findRollback(run: ApplyRun): Promise<Preparation | undefin
   const task = rollbackTask(cluster);
   if (task === undefined) return undefined;
   const findings = await findingsBeforeChange(run);
-  const differences = findings.filter(({ id = '' }) => EDITS.includes(id));
+  const differences = findings.filter(({ id }) => EDITS.includes(id));
   // The runbook needs every master, so a repair comes first.
   const others = findings.filter((finding) => !differences.includes(finding));
   if (plansRepair(cluster, others)) return undefined;
