@@ -47,6 +47,8 @@ const SLOW_TESTS = [
   'changes/rows',
   'cluster/foreign-strategies',
   'yandex/yandex-cloud',
+  // The convergence law: every change of a program gets a row in the plan, or is rejected.
+  'kubeadm/law/plans',
   // The verdicts of status.sh, and the programs in the manual.
   'runbooks/scripts/status/status-(lost|output)',
   'docs/(snippets|docstrings|advice)',

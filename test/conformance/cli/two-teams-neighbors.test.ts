@@ -17,13 +17,14 @@ import { ToyProject } from './toy-project';
 const SHARED = ['name', 'home', 'secrets', 'output', 'hypervisor', 'lock'] as const;
 type Shared = (typeof SHARED)[number];
 
-/** What a pair must and must not share, so that a short run has the dangerous ones too. The rest is random. */
-const CONFLICTS: readonly Partial<Record<Shared, boolean>>[] = [
+/** What a pair must and must not share, and its state, so that a short run has the dangerous ones too. The rest is random. */
+const CONFLICTS: readonly Partial<Record<Shared | 'hasBegunRunbook', boolean>>[] = [
   // Nothing stops this pair's commands, so it also shows that they reach their own cluster.
-  { name: true, output: true, home: true, lock: false, hypervisor: false },
+  { name: true, output: true, home: true, lock: false, hypervisor: false, hasBegunRunbook: false },
   { name: true, secrets: true, lock: true, output: false, hypervisor: false },
   { name: false, secrets: true, hypervisor: true },
-  { name: true, secrets: true, hypervisor: true, lock: false },
+  // Our commands find their output in our folder, and in it a runbook that they have begun.
+  { name: true, secrets: true, hypervisor: true, lock: false, output: true, hasBegunRunbook: true },
   ...(AT_LENGTH ? [{}] : []),
 ];
 
@@ -75,7 +76,7 @@ const PAIRS = Array.from({ length: CONFLICTS.length * (AT_LENGTH ? 2 : 1) }, (_,
   return {
     shared: SHARED.filter((one) => given[one] ?? isHeads()),
     hasIdentities: isHeads(),
-    hasBegunRunbook: index > 0 && isHeads(),
+    hasBegunRunbook: given.hasBegunRunbook ?? isHeads(),
     // Nothing is left to do after `destroy`.
     commands: [...shuffle(names.filter((name) => name !== 'destroy')), 'destroy' as const],
     mishap: isHeads() ? ('no secrets' as const) : ('a broken program' as const),
