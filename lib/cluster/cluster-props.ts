@@ -195,8 +195,7 @@ function checkRoles(path: string, props: MultiMasterClusterProps, errors: ErrorC
     const strategy = props[property] as unknown as Readonly<Record<string, unknown>> | undefined;
     if (strategy === undefined) continue;
     const hasMethods = passes(() => methods.every((method) => typeof strategy[method] === 'function'));
-    const servesList =
-      property !== 'distribution' || passes(() => Array.isArray(strategy.serves));
+    const servesList = property !== 'distribution' || passes(() => Array.isArray(strategy.serves));
     if (hasMethods && servesList) continue;
     const allowed = [...methods, ...(servesList ? [] : ['serves, a list of options'])].join(', ');
     const details = {

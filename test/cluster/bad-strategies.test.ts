@@ -54,6 +54,13 @@ describe('an infrastructure', () => {
   }));
   const address = HostAddress.NONE;
 
+  it('must return a plan from bindMachines', () => {
+    const infrastructure = { name: 'odd', bindHosts: () => ({ hosts: masters }), bindMachines: () => undefined };
+    expect(said({ distribution: new Deckhouse({ release }), infrastructure })).toEqual([
+      'KV2008 infrastructure.bindMachines',
+    ]);
+  });
+
   it.each<[string, unknown, string[]]>([
     ['no plan', null, ['KV2008 infrastructure.bindHosts']],
     ['no hosts', {}, ['KV2008 infrastructure.bindHosts.hosts']],
@@ -70,8 +77,8 @@ describe('an infrastructure', () => {
       ['KV2004 infrastructure.bindHosts.hosts[3].role'],
     ],
     [
-      'an address that is a name',
-      { hosts: masters.map((m) => ({ ...m, address: 'm.example.com' })) },
+      'an address that is a string',
+      { hosts: masters.map((m) => ({ ...m, address: m.address.ifFixed })) },
       [0, 1, 2].map((i) => `KV2004 infrastructure.bindHosts.hosts[${i}].address`),
     ],
     ['steps that are no list', { hosts: masters, steps: {} }, ['KV2008 infrastructure.bindHosts.steps']],
@@ -131,8 +138,8 @@ describe('a distribution', () => {
     expect(said({ distribution: { name: 'odd', serves: [], bindDistribution: () => plan } })).toEqual(expected);
   });
 
-  it('must declare its supported options as a list', () => {
-    const distribution = { name: 'odd', serves: 'audit', bindDistribution: () => ({}) };
+  it.each(['audit', undefined])('must declare its supported options as a list, not as %s', (serves) => {
+    const distribution = { name: 'odd', serves, bindDistribution: () => ({}) };
     expect(said({ distribution })).toEqual(['KV2503 distribution']);
   });
 

@@ -1,4 +1,3 @@
-
 /**
  * The severity of a finding.
  * - `error`: nothing is written.
