@@ -61,7 +61,7 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/(etcd-backup|backup-law)',
-  'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors)',
+  'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors|newer-release)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.

@@ -1,6 +1,7 @@
 import { Lock } from 'kvorum/operations';
 import type { ClusterRecord } from 'kvorum/operations';
 
+import { LIBRARY_VERSION } from '../../lib/core/version';
 import { errorsOf } from '../support/errors';
 
 const PROD: ClusterRecord = {
@@ -19,7 +20,8 @@ const TEXT = Lock.EMPTY.with('prod', PROD)
 describe('a lock', () => {
   it('has one entry per line, sorted by name', () => {
     expect(Lock.EMPTY.with('prod', PROD).toString()).toBe(`{
-  "version": 2,
+  "version": 3,
+  "writer": "${LIBRARY_VERSION}",
   "clusters": {
     "prod": {
       "fields": {
@@ -58,7 +60,7 @@ describe('a lock', () => {
   });
 });
 
-const ofVersion1 = (text: string): string => text.replace('"version": 2,', '"version": 1,');
+const ofVersion1 = (text: string): string => text.replace('"version": 3,', '"version": 1,');
 
 /** A change by hand, the code, and what the first error says. */
 const DAMAGED: readonly (readonly [string, (text: string) => string, string, RegExp])[] = [
@@ -66,47 +68,52 @@ const DAMAGED: readonly (readonly [string, (text: string) => string, string, Reg
   ['only a list', () => '[]', 'KV8501', /line 1/],
   ['null', () => 'null', 'KV8501', /line 1/],
   ['cut off', (text) => text.slice(0, 400), 'KV8501', /line \d+ is not JSON/],
-  ['a comma less', (text) => text.replace('"version": 2,', '"version": 2'), 'KV8501', /line 3 is not JSON/],
-  ['a comma too many', (text) => text.replace('"masters": 3,', '"masters": 3,,'), 'KV8501', /line 17 is not JSON/],
+  ['a comma less', (text) => text.replace('"version": 3,', '"version": 3'), 'KV8501', /line 3 is not JSON/],
+  ['a comma too many', (text) => text.replace('"masters": 3,', '"masters": 3,,'), 'KV8501', /line 18 is not JSON/],
   [
     'marks of a merge',
     (text) => text.replace('      "masters": 3,', '<<<<<<< HEAD\n      "masters": 3,'),
     'KV8501',
-    /line 17 is a merge conflict marker/,
+    /line 18 is a merge conflict marker/,
   ],
   ['the end of a merge', (text) => `${text}>>>>>>> main\n`, 'KV8501', /merge conflict marker/],
   ['a comment', (text) => `// prod\n${text}`, 'KV8501', /line 1 is not JSON/],
-  ['no version', (text) => text.replace('"version": 2,', ''), 'KV8501', /line 1: .*version/],
-  ['a newer version', (text) => text.replace('"version": 2,', '"version": 3,'), 'KV8502', /version 3/],
-  ['a version in words', (text) => text.replace('"version": 2,', '"version": "one",'), 'KV8501', /line 2/],
+  ['no version', (text) => text.replace('"version": 3,', ''), 'KV8501', /line 1: .*version/],
+  [
+    'a newer version',
+    (text) => text.replace('"version": 3,', '"version": 4,'),
+    'KV8502',
+    /version 4, from kvorum \d[^]*npm install/,
+  ],
+  ['a version in words', (text) => text.replace('"version": 3,', '"version": "one",'), 'KV8501', /line 2/],
   [
     'a field that version 1 does not have',
     (text) => ofVersion1(text).replace('"masters": 3,', '"masters": 3, "owner": "me",'),
     'KV8501',
-    /line 17: .*owner/,
+    /line 18: .*owner/,
   ],
-  ['masters in words', (text) => text.replace('"masters": 3', '"masters": "three"'), 'KV8501', /line 17/],
-  ['no masters', (text) => text.replace('"masters": 3', '"masters": 0'), 'KV8501', /line 17/],
-  ['a role that does not exist', (text) => text.replace('"role":"master"', '"role":"boss"'), 'KV8501', /line 14/],
+  ['masters in words', (text) => text.replace('"masters": 3', '"masters": "three"'), 'KV8501', /line 18/],
+  ['no masters', (text) => text.replace('"masters": 3', '"masters": 0'), 'KV8501', /line 18/],
+  ['a role that does not exist', (text) => text.replace('"role":"master"', '"role":"boss"'), 'KV8501', /line 15/],
   [
     'a host as a text',
     (text) => text.replace('{"address":"10.0.0.10","role":"master"}', '"10.0.0.10"'),
     'KV8501',
-    /line 14/,
+    /line 15/,
   ],
   [
     'an effect that version 1 does not have',
     (text) => ofVersion1(text).replace('restarts kubelet', 'does nothing'),
     'KV8501',
-    /line 6/,
+    /line 7/,
   ],
-  ['a digest that was shortened', (text) => text.replace('f4d166102c2e', 'f4d1'), 'KV8501', /line 19/],
+  ['a digest that was shortened', (text) => text.replace('f4d166102c2e', 'f4d1'), 'KV8501', /line 20/],
   ['clusters as a list', () => '{"version": 1, "clusters": []}', 'KV8501', /line 1/],
   [
     'a private key',
     (text) => text.replace('true', '"-----BEGIN PRIVATE KEY-----"'),
     'KV8503',
-    /line 10 holds a private key/,
+    /line 11 holds a private key/,
   ],
   ['ten thousand levels', () => `${'['.repeat(10_000)}${']'.repeat(10_000)}`, 'KV8501', /line 1 is not JSON/],
 ];

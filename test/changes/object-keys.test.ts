@@ -1,9 +1,9 @@
-import { Lock } from '../../lib/changes/lock/lock';
 import { keyOfObject } from '../../lib/changes/lock/object-keys';
 import { adopted, changed, edit } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
+import { asVersion2, migrated } from './earlier-lock';
 
 const folder = freshFolder();
 silentStderr();
@@ -22,7 +22,7 @@ it('a Deckhouse cluster with a namespace has an empty plan, also with the keys o
       entries.replace(/"(?:StaticInstance|NodeGroup|ModuleConfig)\//g, '$&platform/'),
     );
     expect(older).toContain('StaticInstance/platform/master-1');
-    return older;
+    return asVersion2(older);
   });
   expect(changed(program, lock)).toMatchObject({ code: 0 });
 });
@@ -31,6 +31,5 @@ it("an older lock keeps the namespace of another operator's User", () => {
   const contents = { 'User/shop/a': { 'spec.email': 'a@example.org' }, 'User/shop/b': { 'spec.tags': '#0123abcd' } };
   const unsent = [...Object.keys(contents), 'Namespace/shop/shop', 'file/a/b/c'];
   const record = { platform: 'toy', masters: 1, hosts: {}, fields: {}, held: {}, objects: {}, contents, unsent };
-  const migrated = Lock.parse(Lock.EMPTY.with('toy', record).toString()).cluster('toy')!;
-  expect(migrated.unsent).toEqual(['User/a', 'User/shop/b', 'Namespace/shop', 'file/a/b/c']);
+  expect(migrated(record).unsent).toEqual(['User/a', 'User/shop/b', 'Namespace/shop', 'file/a/b/c']);
 });

@@ -2,13 +2,14 @@ import type { ClusterRecord } from 'kvorum/operations';
 import { ClusterChanges, Lock } from 'kvorum/operations';
 
 import { STORED, storedPool, storedRuntimeObstacle } from '../../lib/changes/lock/stored-values';
+import { migrated } from './earlier-lock';
 import { rowsBetween } from './records';
 
 const cluster = (fields: ClusterRecord['fields']): ClusterRecord => ({
   ...{ platform: 'kubeadm', masters: 3, hosts: {}, held: {}, objects: {} },
   fields,
 });
-const withEtcd = (value: string) => cluster({ 'kubeadm etcd': { value, change: 'refused' } });
+const withEtcd = (value: string) => migrated(cluster({ 'kubeadm etcd': { value, change: 'refused' } }));
 
 // Users' locks contain these strings. Add to the lists, but never edit them.
 describe('the identifiers in locks', () => {

@@ -2,6 +2,7 @@ import type { Change, ClusterRecord } from 'kvorum/operations';
 import { ClusterChanges } from 'kvorum/operations';
 
 import { isTracked } from '../../lib/changes/lock/tracked-fields';
+import { migrated } from './earlier-lock';
 
 const RUNNING: ClusterRecord = {
   platform: 'Deckhouse',
@@ -30,7 +31,7 @@ describe('the fields tracked when a lock was written', () => {
 
   it('are known for list entries, and for version 1 locks', () => {
     const { tracked: _tracked, ...record } = RUNNING;
-    const isKnown = (property: string) => isTracked(record, 'YandexClusterConfiguration', property);
+    const isKnown = (property: string) => isTracked(migrated(record), 'YandexClusterConfiguration', property);
     expect(isKnown('nodeGroups.worker.replicas')).toBe(true);
     expect(isKnown('nodeGroups."a.b".instanceClass.cores')).toBe(true);
     expect(isKnown('nodeGroups[0].replicas')).toBe(true);

@@ -238,7 +238,7 @@ describe('kvorum accept', () => {
     expect(accept(lock, app, '--forget').code).toBe(64);
     expect(accept(lock, app, '--forget', 'test').err).toContain('the lock has no cluster "test"');
     expect(accept(lock, app, '--forget', 'prod').code).toBe(0);
-    expect(JSON.parse(readFileSync(lock, 'utf8'))).toEqual({ version: 2, clusters: {} });
+    expect(JSON.parse(readFileSync(lock, 'utf8'))).toEqual({ version: 3, writer: expect.any(String), clusters: {} });
   });
 
   it('ignores a dead accept process, and stops for a running one', () => {
@@ -257,7 +257,7 @@ describe('kvorum accept', () => {
     const before = readFileSync(lock, 'utf8');
     const result = changed(onHosts({ group: { labels: { tier: 'db' } } }), lock);
     expect(result.code).toBe(2);
-    expect(accept(lock, result).err).toContain('has written clusters.prod.zones into the lock: update the library');
+    expect(accept(lock, result).err).toMatch(/has written clusters.prod.zones into [^]*npm install/);
     expect(readFileSync(lock, 'utf8')).toBe(before);
   });
 

@@ -5,6 +5,7 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 
 import { Lock } from '../../lib/changes/lock/lock';
 import { takeChanges } from '../../lib/plan/delivered-changes';
+import { asVersion2 } from '../changes/earlier-lock';
 import { kvorum } from '../cli/kvorum';
 import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
 import type { ChangeResult, Program } from '../cluster/changed-programs';
@@ -58,7 +59,9 @@ describe('a lock of release 0.3', () => {
   function releasedLock(hasRunRunbook: boolean): string {
     const lock = adopted(unchanged, folder());
     const evidence = hasRunRunbook ? '"accepted": {"plan": "0123456789abcdef"}, ' : '';
-    edit(lock, (text) => text.replace(/.*anonymousRequests.*\n/, '').replace('"platform"', `${evidence}"platform"`));
+    edit(lock, (text) =>
+      asVersion2(text.replace(/.*anonymousRequests.*\n/, '').replace('"platform"', `${evidence}"platform"`)),
+    );
     return lock;
   }
 

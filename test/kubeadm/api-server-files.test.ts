@@ -8,6 +8,7 @@ import type { ApiServerFile, KubeadmProps, OidcOptions } from 'kvorum/kubeadm';
 
 import { Lock } from '../../lib/changes/lock/lock';
 import { takeChanges } from '../../lib/plan/delivered-changes';
+import { asVersion2 } from '../changes/earlier-lock';
 import type { ChangeResult, Program } from '../cluster/changed-programs';
 import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
 import { textOf } from '../machine/machines';
@@ -138,7 +139,9 @@ describe('a lock that has no digests of contents', () => {
   function changeOldLock(to: Props, from: Props): ChangeResult {
     const lock = adopted(program(from), folder());
     edit(lock, (text) =>
-      JSON.stringify(JSON.parse(text), (key, value: unknown) => (key.includes('fileContents') ? undefined : value)),
+      JSON.stringify(JSON.parse(asVersion2(text)), (key, value: unknown) =>
+        key.includes('fileContents') ? undefined : value,
+      ),
     );
     return changed(program(to), lock);
   }

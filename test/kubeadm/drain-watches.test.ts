@@ -46,5 +46,5 @@ test('false changes nothing in a running cluster', () => {
 });
 
 test('a lock from before the option counts as not having it', () => {
-  expect(isTracked({}, 'kubeadm', 'drainWatches')).toBe(true);
+  expect(isTracked({ tracked: { kubeadm: [] } }, 'kubeadm', 'drainWatches')).toBe(true);
 });

@@ -35,7 +35,7 @@ export const UPGRADE_LIMIT = 4_200_000;
 const MAX_FAILED_SHARE = 0.1;
 /** Only the lab's hosts still have cgroup v1, which Kubernetes rejects from 1.35 on. */
 const ALLOW_CGROUP_V1 = "kubelet: { failCgroupV1: false }, ignorePreflightErrors: ['SystemVerification']";
-/** The runtime in a new program for Debian. Flatcar's has none, and neither have those of released versions. */
+/** The runtime in a new program for Debian. Flatcar's has none. */
 const INIT_RUNTIME = /runtime: ContainerRuntime\.containerdRelease\([^)]*\),/;
 
 /** What the user answers when a command asks for a word. */

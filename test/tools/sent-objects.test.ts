@@ -107,7 +107,12 @@ function sentBy(tasks: readonly Task[]): readonly string[] {
   return [...new Set(texts.flatMap((text) => loadAll(text)).map(keyOfObject))];
 }
 
-const asReleased = ({ wanted }: ClusterOutput): ClusterRecord => ({ ...wanted, network: undefined, unsent: undefined });
+const asReleased = ({ wanted }: ClusterOutput): ClusterRecord => ({
+  ...wanted,
+  network: undefined,
+  unsent: undefined,
+  unknown: ['unsent'],
+});
 
 it.each([
   ['kubeadm', kubeadm, () => kubeadm(ClusterNetwork.flannel({ backend: 'host-gw' }))],
@@ -244,13 +249,22 @@ describe('the objects of an imported Deckhouse cluster', () => {
         spec: { enabled: false },
       });
     };
-  const earlierLock = (program = imported()): ClusterRecord => ({ ...synth(program).wanted, imported: undefined });
+  const earlierLock = (program = imported()): ClusterRecord => ({
+    ...synth(program).wanted,
+    imported: undefined,
+    unknown: ['imported'],
+  });
 
   it.each<[string, Program, () => ClusterRecord, readonly string[]]>([
-    ['a lock of 0.3.0', imported(), () => ({ ...earlierLock(), unsent: undefined }), []],
+    [
+      'a lock of 0.3.0',
+      imported(),
+      () => ({ ...earlierLock(), unsent: undefined, unknown: ['imported', 'unsent'] }),
+      [],
+    ],
     ['a lock that was rewritten since', imported(), earlierLock, []],
     ['a new import', imported(), () => synth(imported()).wanted, [MODULE]],
-    ['consent', imported(), () => ({ ...earlierLock(), imported: [] }), [WEB, MODULE]],
+    ['consent', imported(), () => ({ ...earlierLock(), imported: [], unknown: [] }), [WEB, MODULE]],
     ['a lock from before they were added', imported(), () => earlierLock(deckhouse()), [WEB, MODULE]],
     ['handwritten IDs', imported('own-'), () => earlierLock(imported('own-')), [WEB, MODULE]],
   ])('that are sent with another object, given %s', (_, program, lock, expected) => {

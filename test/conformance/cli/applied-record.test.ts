@@ -80,7 +80,7 @@ describeConformance('the record of the last apply', { judges: apiServerJudges },
     const older = entryOf(toy);
     await apply(toy, { maps: { one: 'b', two: 'a' } });
     const current = entryOf(toy);
-    const lockOf = (record: object) => JSON.stringify({ version: 2, clusters: { toy: record, other: older } });
+    const lockOf = (record: object) => JSON.stringify({ version: 3, clusters: { toy: record, other: older } });
     const conflict = (record: object) => `<<<<<<< HEAD\n${lockOf(record)}\n=======\n${lockOf(current)}\n>>>>>>> main\n`;
     for (const text of [conflict(older), lockOf({ ...older, platform: 'cannot change' })]) {
       toy.write(LOCK, text);

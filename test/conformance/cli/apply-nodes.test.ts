@@ -7,6 +7,7 @@ import { loadAll } from 'js-yaml';
 import { markNewNode, restoreNode } from '../../../lib/kubeadm/runbooks/host-state/node';
 import type { Step } from '../../../lib/runbooks/step';
 import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
+import { asVersion2 } from '../../changes/earlier-lock';
 import { apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
@@ -119,7 +120,7 @@ describeConformance('the labels and taints of kvorum apply', { judges: [...apiSe
       .filter(([key]) => !/^machine\/[mw]0 /.test(key))
       .map(([key, field]) => [key, key.startsWith('machine/') ? { ...field, change: 'new machines only' } : field]);
     Object.assign(lock.clusters.toy, { library: '0.4.0', fields: Object.fromEntries(fields) });
-    toy.write(LOCK, JSON.stringify(lock));
+    toy.write(LOCK, asVersion2(JSON.stringify(lock)));
   }
 
   async function liveNodes(): Promise<Marks> {

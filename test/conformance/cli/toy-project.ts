@@ -41,8 +41,7 @@ export class ToyProject {
     private readonly masters?: string,
   ) {
     for (const name of ['node_modules', 'home/.kvorum', 'masters']) mkdirSync(this.at(name), { recursive: true });
-    symlinkSync(checkout, this.at('node_modules/kvorum'));
-    symlinkSync(join(checkout, 'node_modules/cdk8s'), this.at('node_modules/cdk8s'));
+    this.useLibrary(checkout);
     copyFileSync(join(__dirname, 'toy-program.cjs'), this.at('main.cjs'));
     copyFileSync(kubeconfig, this.at('home/.kvorum/toy.conf'));
     this.write('cdk8s.yaml', 'app: node main.cjs\n');
@@ -51,6 +50,14 @@ export class ToyProject {
     this.on('create', 'mkdir -p "$MASTERS/192.0.2.1/var/lib/etcd/member"');
     this.edit({});
     this.boot(1);
+  }
+
+  /** Installs the built package in a folder, with its command. */
+  public useLibrary(folder: string): void {
+    for (const [name, target] of Object.entries({ kvorum: folder, cdk8s: join(folder, 'node_modules/cdk8s') })) {
+      rmSync(this.at(`node_modules/${name}`), { force: true });
+      symlinkSync(target, this.at(`node_modules/${name}`));
+    }
   }
 
   public at(path: string): string {
@@ -87,7 +94,7 @@ export class ToyProject {
   }
 
   public start(line: string, env: object = {}, input = ''): { process: ChildProcess; ended: Promise<Ended> } {
-    const words = [process.execPath, join(checkout, 'build/cli/main.js'), ...line.split(' ')];
+    const words = [process.execPath, this.at('node_modules/kvorum/build/cli/main.js'), ...line.split(' ')];
     const [program, ...args] = this.hasTerminal
       ? ['script', '-qec', words.map((word) => quoteBashWord(word)).join(' '), '/dev/null']
       : words;

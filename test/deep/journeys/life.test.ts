@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { LOCK_VERSION } from '../../../lib/changes/lock/lock-text';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { until } from '../../judges/run';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
-import { returnContainersToCgroups } from '../../lab/container-cgroups';
 import { describeJourney } from '../../lab/describe-journey';
 import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
 import { buildLastRelease } from '../../lab/last-release';
@@ -14,8 +14,7 @@ import { deployShop, expectShopOpen } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
 import { tell } from '../../support/stderr';
 
-const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|haproxy|keepalived|flanneld|coredns)'";
-const RUNTIME = 'pgrep --exact containerd';
+const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|haproxy|keepalived|flanneld|coredns|containerd$)'";
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
 
 describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUDGES }, (journey, step) => {
@@ -47,18 +46,19 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await journey.expectWorking();
   });
 
-  step('is taken over with only the restarts that the plan lists, even when all of it is delivered again', async () => {
+  step('is taken over without a restart, even when all of it is delivered again', async () => {
     const state = async () => [await lab.execOn(NODES, PROCESSES), readFileSync(journey.kubeconfig, 'utf8')];
     const before = await state();
     await journey.useLibrary();
-    await returnContainersToCgroups(lab);
     const shown = await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
-    // The runtime gets higher limits.
-    for (const name of NODES) expect(shown).toMatch(new RegExp(`~ machine .*${name}[^~]*containerd\\.service\\s`));
-    const runtimes = await lab.execOn(NODES, RUNTIME);
-    const { prod } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8')).clusters;
+    expect(shown).toContain('now manages prod');
+    const { version, clusters } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8'));
+    expect(version).toBe(LOCK_VERSION);
     const stored = await journey.kubectl("-n kube-system get secret kvorum-applied -o 'jsonpath={.data.revision}'");
-    expect(prod).toMatchObject({ identity: await journey.identity(), revision: { number: Number(atob(stored)) } });
+    expect(clusters.prod).toMatchObject({
+      identity: await journey.identity(),
+      revision: { number: Number(atob(stored)) },
+    });
     const idle = await journey.run('npx kvorum apply');
     expect(idle.code).toBe(0);
     expect(idle.stdout).toMatch(/nothing changes[^]*last backup: less than an hour ago/);
@@ -66,7 +66,6 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await journey.reader.type('npx kvorum apply --all-steps');
     await journey.waitForTraffic();
     expect(await state()).toEqual(before);
-    expect(await lab.execOn(NODES, RUNTIME)).toEqual(runtimes);
   });
 
   step('reports a disruption budget that no drain can meet, before any change', async () => {

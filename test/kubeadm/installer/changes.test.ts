@@ -82,7 +82,7 @@ describe("a host's row lists only its own files", () => {
   });
 
   it('with a lock that does not say which hosts have a file', () => {
-    const { exactMachines: _exact, ...record } = recordWith([], ['db']);
+    const record = { ...recordWith([], ['db']), unknown: ['entryHosts'] };
     const machines = { ...record.machines, '/etc/db': entryDigest(record.machines!['/etc/db'], 'w1')! };
     expect(notes({ ...record, machines }, recordWith(['all'], ['db']))).toEqual(['/etc/all', '/etc/all']);
   });

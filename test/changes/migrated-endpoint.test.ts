@@ -1,6 +1,7 @@
 import { Lock } from '../../lib/changes/lock/lock';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import { useProject } from '../kubeadm/law/project';
+import { migrated } from './earlier-lock';
 
 const synth = useProject();
 const FIELD = 'kubeadm endpointNames';
@@ -14,7 +15,7 @@ function recordWith(virtualIp?: string) {
 function storedWithout(record, ...paths: string[]) {
   const { [FIELD]: _, ...fields } = record.fields;
   const tracked = { ...record.tracked, kubeadm: record.tracked.kubeadm.filter((path) => !paths.includes(path)) };
-  return Lock.parse(Lock.EMPTY.with('prod', { ...record, fields, tracked }).toString()).cluster('prod')!;
+  return migrated({ ...record, unknown: undefined, fields, tracked });
 }
 
 describe('the virtual IP in a lock of 0.4.0', () => {
