@@ -27,6 +27,7 @@ const SLOW = [
   'kubeadm/installer/(apply-script|changes|many-hosts|host-functions)',
   'libvirt/apply-script',
   'runbooks/scripts/(?:status/)?(?!tools|objects|typed-blocks|status-language)[^/]+',
+  'stored/scripts',
   'terraform/apply-script',
   // Jest itself.
   'support/skips',
