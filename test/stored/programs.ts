@@ -38,7 +38,7 @@ export function bash(cwd: string, script: string, env: Readonly<Record<string, s
 }
 
 /** @param masters 3, or 1 for the change that waits for a runbook. */
-export function addCluster(kvorum: Library, app: Root.ClusterApp, masters: number, isInstalled = true): void {
+export function addCluster(kvorum: Library, app: Root.ClusterApp, masters: 1 | 3, isInstalled = true): void {
   const hosts = Array.from({ length: masters }, (_, i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` }));
   const privateKey = isInstalled ? kvorum.SecretValue.fromEnv('SSH_KEY') : kvorum.SecretValue.unsafePlainText(PEM);
   new kvorum.MultiMasterCluster(app, 'prod', {

@@ -36,7 +36,7 @@ function checkOut(release: string): void {
   if (withLock.includes(release)) copySample(release, 'kvorum.lock.json', at('kvorum.lock.json'));
 }
 
-function synth(masters: number): void {
+function synth(masters: 1 | 3): void {
   const app = ClusterApp.forTesting({
     outdir: at('dist'),
     kvorumOutdir: at('kvorum.out'),

@@ -65,7 +65,7 @@ const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2
 
 /** The lock, and the output with a runbook that is done and not accepted yet. */
 function writeProject(release: Release): void {
-  const synth = (masters: number, output: string): void => {
+  const synth = (masters: 1 | 3, output: string): void => {
     const folders = { outdir: `${output}/dist`, kvorumOutdir: `${output}/kvorum.out` };
     const app = release.kvorum.ClusterApp.forTesting(hasLocks(release) ? { ...folders, lock: LOCK } : folders);
     programs.addCluster(release.kvorum, app, masters);
