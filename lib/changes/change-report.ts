@@ -1,4 +1,3 @@
-import { groupBy } from '../core/group-by';
 import { isPlain } from '../core/schema/type-guards';
 import type { Color } from '../core/terminal/style';
 import { PLAIN } from '../core/terminal/style';
@@ -74,7 +73,7 @@ export function formatRows(
 
 /** Merges changes that differ only in the name of their subject: `machine master-0, master-1`. */
 function foldEqualChanges(changes: readonly Change[]): readonly Change[] {
-  const groups = groupBy(changes, (change) => {
+  const groups = Map.groupBy(changes, (change) => {
     const { subject, property, before, after } = change;
     return JSON.stringify([subject.split(' ')[0], property, before, after, describeEffect(change)]);
   });

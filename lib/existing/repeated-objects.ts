@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { groupBy } from '../core/group-by';
 import { EXISTING } from './codes';
 import type { ObjectPlace, SourceObject } from './source-object';
 
@@ -49,7 +48,7 @@ export function findRepeats(objects: readonly SourceObject[]): readonly Repeat[]
     const namespaces = hasNamespace ? object.file.input.namespaces : undefined;
     return [...(namespaces ?? [undefined])].map((namespace) => ({ object, namespace: namespace ?? object.namespace }));
   });
-  const groups = [...groupBy(placed, ({ namespace }) => namespace).values()];
+  const groups = [...Map.groupBy(placed, ({ namespace }) => namespace).values()];
   return groups.flatMap((group) => withoutRepeats(group.map(({ object }) => object)).problems);
 }
 

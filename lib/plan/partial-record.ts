@@ -13,7 +13,6 @@ import { entryDigest } from '../changes/rows/machine-configs';
 import { POD_NETWORK } from '../changes/rows/pod-network';
 import { withZones } from '../changes/rows/zones';
 import type { Row } from '../changes/target';
-import { groupBy } from '../core/group-by';
 import { withoutAbsent } from '../core/schema/fields-at';
 import { reportedProperty } from '../deckhouse/changes/revise-fields';
 import { PLATFORMS } from './compare-clusters';
@@ -47,7 +46,7 @@ class PartialRecord {
     private readonly rows: SplitRows,
   ) {
     const byObject = (some: readonly Row[]): ReadonlyMap<string, readonly Row[]> =>
-      groupBy(
+      Map.groupBy(
         some.filter(({ target }) => target.type === 'object'),
         ({ target }) => target.name,
       );

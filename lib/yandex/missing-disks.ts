@@ -1,6 +1,5 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
-import { groupBy } from '../core/group-by';
 import type { ConfiguredHost } from '../roles/plans';
 import { CLOUD } from './codes';
 import { MasterInstance } from './master-instance';
@@ -23,7 +22,7 @@ export function validateDisks(machines: readonly ConfiguredHost[]): readonly Dia
       .filter((device) => SECOND_DISK.test(device) && !isAttached(device))
       .map((device) => ({ device, host: host.name }));
   });
-  return [...groupBy(missing, ({ device }) => device)].map(([device, users]) => {
+  return [...Map.groupBy(missing, ({ device }) => device)].map(([device, users]) => {
     const message = `no stack creates the disk ${device} of ${users.map(({ host }) => host).join(', ')}`;
     const allowed = `the boot disk, and on masters ${MasterInstance.etcdDevice}`;
     return problem(CLOUD.missingDisk, 'infrastructure.parts', message, { given: device, allowed });

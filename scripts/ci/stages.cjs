@@ -28,6 +28,7 @@ const WITHOUT_GUARDS = ['walk', 'status/', 'macos', 'installer', 'release-channe
 const SLOW_TESTS = [
   'package/(released-programs|released-locks|first-command|start-up)',
   // Data loss.
+  'stored/scripts',
   `runbooks/scripts/(?!${[...IN_NPM_TEST, ...WITHOUT_GUARDS].join('|')}).*`,
   '(kubeadm/installer|libvirt|terraform)/apply-script',
   'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',

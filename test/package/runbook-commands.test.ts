@@ -68,6 +68,30 @@ describe('with one cluster', () => {
     expect(stderr).toContain('The program cannot run here');
   });
 
+  describe('and a lock of a newer release', () => {
+    function putNewerLock(version: number): void {
+      const { clusters } = JSON.parse(readFileSync(at('kvorum.out/prod/shape.json'), 'utf8'));
+      const { m3: _m3, m2: _m2, ...hosts } = clusters.prod.hosts;
+      const prod = { ...clusters.prod, masters: 1, hosts };
+      put('kvorum.lock.json', JSON.stringify({ version, writer: '10.0.0', clusters: { prod } }));
+    }
+
+    test.each([3, 99])('an emergency runbook starts if the lock has version %d', (version) => {
+      putNewerLock(version);
+      expect(kvorum('run replace-master --help')).toMatchObject({ status: 0 });
+      replaceScript('prod/runbooks/replace-master', 30);
+      expect(kvorum('run replace-master --dead m1')).toMatchObject({ status: 30 });
+    });
+
+    test('the runbook of a planned change starts only with --allow-downgrade', () => {
+      putNewerLock(3);
+      expect(kvorum('run')).toMatchObject({ status: 0 });
+      replaceScript('prod/runbooks/scale-masters', 30);
+      expect(kvorum('run scale-masters')).toMatchObject({ status: 1, stderr: expect.stringContaining('npm install') });
+      expect(kvorum('run --allow-downgrade scale-masters')).toMatchObject({ status: 30 });
+    });
+  });
+
   test("a script gets the cluster's own kubeconfig, unless the operator has chosen one", () => {
     replaceScript('prod/runbooks/status');
     expect(kvorum('status')).toMatchObject({ stdout: '|npx kvorum run|\n', stderr: '' });

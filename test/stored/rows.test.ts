@@ -23,7 +23,7 @@ const STATE = 'var/lib/kvorum';
 const ROWS: readonly Row[] = [
   {
     data: '`kvorum.lock.json`',
-    samples: ['5fb34d4', '03fc6b7', '4366695', 'dbe1de8'].map(
+    samples: ['5fb34d4', '03fc6b7', '4366695', 'dbe1de8', 'cb17a8a'].map(
       (release) => `test/released/${release}/locks/own/*/app-1.lock.json`,
     ),
     test: 'test/package/released-locks.test.ts',
@@ -105,7 +105,7 @@ const ROWS: readonly Row[] = [
   { data: '`kvorum secrets init`', samples: stored('secrets/pki/ca.crt', '5fb34d4'), test: PROJECT },
   {
     data: 'Terraform state',
-    samples: ['test/released/dbe1de8/written/**/cdk.tf.json'],
+    samples: ['dbe1de8', 'cb17a8a'].map((release) => `test/released/${release}/addresses.json`),
     test: 'test/package/released-programs.test.ts',
   },
 ];

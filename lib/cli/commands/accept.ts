@@ -1,6 +1,5 @@
 import { isOutdated } from '../../app/last-synth';
 import { Lock } from '../../changes/lock/lock';
-import { groupBy } from '../../core/group-by';
 import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
 import { applyCorrections } from '../../tools/accept/corrections';
 import { changeLock } from '../../tools/accept/locked-file';
@@ -51,7 +50,7 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
   if (outdated.size > 0) {
     err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }
-  for (const [path, ofLock] of groupBy(places, ({ lock }) => lock)) {
+  for (const [path, ofLock] of Map.groupBy(places, ({ lock }) => lock)) {
     const journals: string[] = [];
     const change = (lock: Lock | undefined, place: ClusterPlaces): Lock => {
       const { names, output } = place;

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 
-import { groupBy } from '../../core/group-by';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
@@ -126,7 +125,7 @@ function describeOmissions({ input, settled }: Draft): readonly string[] {
     ...(workloads.size === 0
       ? []
       : [`objects that stay with ${tools}: ${workloads.size}. To import the control plane, pass --context`]),
-    ...[...groupBy(ofObjects, ({ reasons }) => reasons.join())].map(
+    ...[...Map.groupBy(ofObjects, ({ reasons }) => reasons.join())].map(
       ([reason, same]) => `${shortenLine(same.map(({ subject }) => subject).join(', '))}: ${reason}`,
     ),
   ];

@@ -1,7 +1,6 @@
 import type { AuditFinding } from '../../audit/finding';
 import { counted } from '../../core/errors/format';
 import { toPrintable } from '../../core/errors/printable';
-import { groupBy } from '../../core/group-by';
 import { paintFinding, PLAIN } from '../../core/terminal/style';
 import { section, shortened } from '../../tools/system/section';
 
@@ -11,7 +10,7 @@ const MOST_LINES = 10;
 /** Findings as text. Of a frequent warning, only the first is shown in full, unless `isVerbose` is set. */
 export function formatFindings(findings: readonly AuditFinding[], isVerbose: boolean, style = PLAIN): string {
   const warnings = isVerbose ? [] : findings.filter(({ level }) => level === 'warning');
-  const byCode = groupBy(warnings, ({ code }) => code);
+  const byCode = Map.groupBy(warnings, ({ code }) => code);
   const paragraphs = findings.map((finding) => {
     const group = finding.level === 'warning' ? (byCode.get(finding.code) ?? []) : [];
     const text = paintFinding(finding.toString(), finding.level, style);
@@ -24,7 +23,7 @@ export function formatFindings(findings: readonly AuditFinding[], isVerbose: boo
 }
 
 function linesByMessage(findings: readonly AuditFinding[]): readonly string[] {
-  return [...groupBy(findings, ({ details }) => details.message)].map(([message, [first, ...others]]) => {
+  return [...Map.groupBy(findings, ({ details }) => details.message)].map(([message, [first, ...others]]) => {
     const { position } = first!;
     const place = position === undefined ? '' : `${position.file}:${position.line}:${position.column}: `;
     const repeats = others.length === 0 ? '' : ` (and in ${counted(others.length, 'other place')})`;

@@ -1,6 +1,5 @@
 import { describeChange, describeRunbookConflict, isForPerson, runbooksIn } from '../../changes/change-report';
 import { quoteBashWord } from '../../core/output/bash-word';
-import { groupBy } from '../../core/group-by';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import type { ProgramPlaces } from '../../tools/project/planned-apps';
 
@@ -40,7 +39,7 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
 
 /** The commands for changes that nothing delivers. */
 function commandSteps({ name, changes, canApply }: PlacedCluster): readonly string[] {
-  const byCommand = groupBy(
+  const byCommand = Map.groupBy(
     changes.filter(
       (change) =>
         (isForPerson(change) || (change.delivery === 'interactive' && !canApply)) && change.command !== undefined,

@@ -3,7 +3,6 @@ import type { IConstruct } from 'constructs';
 import { CORE } from '../errors/codes';
 import { formatWarning, isAcknowledged } from '../errors/findings';
 import { printWarning } from '../errors/warn';
-import { groupBy } from '../group-by';
 
 /** An OutputFile. */
 interface WatchedFile extends IConstruct {
@@ -58,7 +57,7 @@ function warnAboutUnwrittenFiles(exitCode: number): void {
     // The program may have removed constructs.
     const tree = new Set(app.node.findAll());
     const unwritten = (filesOfApps.get(app) ?? []).filter((file) => tree.has(file) && needsWarning(file));
-    for (const [scope, files] of groupBy(unwritten, ownerOf)) {
+    for (const [scope, files] of Map.groupBy(unwritten, ownerOf)) {
       const message = `the app is not a ClusterApp, so it did not write ${files.map(({ path }) => path).join(', ')}`;
       printWarning(formatWarning({ type: CORE.unwrittenFile, scope, details: { message } }));
     }

@@ -1,6 +1,5 @@
 import type { RecordedFields } from '../../changes/compare/recorded-fields';
 import { changedFields } from '../../changes/compare/recorded-fields';
-import { groupBy } from '../../core/group-by';
 import { ARBITER } from '../nodes/arbiter';
 import type { GroupCounts } from '../runbooks/cloud/group-edit';
 import { isResized } from './extra-field-effects';
@@ -46,7 +45,7 @@ export function listGroupChanges(before: RecordedFields, after: RecordedFields):
   const movesMachines = ({ key, path }: GroupField): boolean =>
     PLACEMENT.test(path) || (path === ADDRESSES && !isResized(before.fields[key]?.value, after.fields[key]?.value));
 
-  return [...groupBy(changed, ({ group }) => group)]
+  return [...Map.groupBy(changed, ({ group }) => group)]
     .flatMap(([group, fields]): GroupChange | [] => {
       const { name } = fields[0]!;
       const [from, to] = [before, after].map((one) => one.fields[`${group}.replicas`]?.value as number | undefined);

@@ -7,7 +7,6 @@ import { readKeepalived } from '../../balancer/existing/read-keepalived';
 import { backendNames } from '../../balancer/existing/validate-proxies';
 import { routerOf } from '../../balancer/existing/vrrp-router';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { groupBy } from '../../core/group-by';
 import { onceFor } from '../../core/once-for';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
@@ -97,7 +96,7 @@ function apiBackendsOf({ file, proxies, together }: HaproxyFile, all: readonly H
 const ANY_BACKEND = '%';
 
 const frontendsByTarget = onceFor(({ proxies }: HaproxyFile) =>
-  groupBy(
+  Map.groupBy(
     proxies.flatMap((proxy) => proxy.targets.map(({ name }) => ({ proxy, name }))),
     ({ name }) => (name.includes('%') ? ANY_BACKEND : name),
   ),

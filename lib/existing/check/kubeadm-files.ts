@@ -1,5 +1,4 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { groupBy } from '../../core/group-by';
 import type * as Kubeadm from '../../kubeadm/existing/validate-document';
 import { isControlPlanePod } from '../repeated-objects';
 import type { ObjectPlace, SourceObject } from '../source-object';
@@ -16,7 +15,7 @@ export function checkKubeadmFiles(
   kubernetes: string,
   kubeadm: typeof Kubeadm,
 ): { readonly problems: readonly Diagnostic<ObjectPlace>[]; readonly unchecked: readonly Unchecked[] } {
-  const ofStreams = [...groupBy(objects, ({ file }) => file)].flatMap(([file, inFile]) => {
+  const ofStreams = [...Map.groupBy(objects, ({ file }) => file)].flatMap(([file, inFile]) => {
     // kubeadm is not given a file with objects for the cluster, such as the output of another command.
     if (!inFile.every(({ isConfiguration }) => isConfiguration)) return [];
     const documents = inFile.map(({ value }) => value);

@@ -1,5 +1,4 @@
 import { propertyPath } from '../../core/errors/format';
-import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
@@ -78,7 +77,7 @@ export function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<strin
 
 /** Flags as `ExistingKubeadm` takes them: a repeated one has a list of values. */
 export function flagMap(flags: readonly Flag[]): Readonly<Record<string, string | readonly string[]>> {
-  const groups = [...groupBy(flags, ({ name }) => name)];
+  const groups = [...Map.groupBy(flags, ({ name }) => name)];
   return Object.fromEntries(
     groups.map(([name, all]) => [name, all.length === 1 ? all[0]!.value : all.map(({ value }) => value)]),
   );

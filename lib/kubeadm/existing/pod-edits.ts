@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { propertyPath } from '../../core/errors/format';
-import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
@@ -141,7 +140,7 @@ function otherWords(container: Fields): readonly string[] {
 }
 
 function flagSettings(pod: Fields): readonly PodSetting[] {
-  return [...groupBy(flagsOfPod(pod), ({ name }) => name)].map(([name, flags]) => ({
+  return [...Map.groupBy(flagsOfPod(pod), ({ name }) => name)].map(([name, flags]) => ({
     kind: 'flag',
     name,
     label: `--${name}`,
@@ -153,7 +152,7 @@ function flagSettings(pod: Fields): readonly PodSetting[] {
 /** A volume counts as a `volume` if `extraVolumes` can express it, and otherwise as a `field`. */
 function volumeSettings(pod: Fields): readonly PodSetting[] {
   const nameOf = (one: unknown): string => scalarText(fieldAt(one, 'name'));
-  const mountsByName = groupBy(itemsAt(itemsAt(pod, 'spec', 'containers')[0], 'volumeMounts'), nameOf);
+  const mountsByName = Map.groupBy(itemsAt(itemsAt(pod, 'spec', 'containers')[0], 'volumeMounts'), nameOf);
   return itemsAt(pod, 'spec', 'volumes').map((volume, i): PodSetting => {
     const name = nameOf(volume);
     const place = { label: `volume ${name}`, property: `spec.volumes[${i}].name` };

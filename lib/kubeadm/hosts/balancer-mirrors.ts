@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import { fullImageName } from '../../core/values/image-name';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { EndpointService } from '../../roles/plans';
@@ -37,7 +36,7 @@ export function balancerMirrorParts(plan: ClusterPlan): (host: string) => readon
   const usesPodman = new Set(
     plan.hosts.filter(({ machine }) => machine?.os?.images === 'podman').map(({ name }) => name),
   );
-  const byHost = groupBy(services, ({ host }) => host);
+  const byHost = Map.groupBy(services, ({ host }) => host);
   return (host) => {
     const own = usesPodman.has(host) ? byHost.get(host) : undefined;
     return own === undefined ? [] : [{ name: 'balancer-mirrors', bind: (machine) => bind(machine, own) }];

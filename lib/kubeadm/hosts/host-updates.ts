@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import { rebootUnitOf } from '../../machine/parts/update-reboots';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
@@ -11,7 +10,7 @@ export function hostUpdatesOf(plan: ClusterPlan): HostUpdates | undefined {
   const { hosts, props } = plan;
   const hasUpdaters = hosts.every(({ machine }) => machine?.os !== undefined && rebootUnitOf(machine.os) !== undefined);
   if (!usesInstaller(plan) && !hasUpdaters) return undefined;
-  const grouped = groupBy(
+  const grouped = Map.groupBy(
     hosts.filter(({ group }) => group !== undefined),
     ({ group }) => group!,
   );

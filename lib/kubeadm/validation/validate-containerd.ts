@@ -1,7 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { propertyPath } from '../../core/errors/format';
-import { groupBy } from '../../core/group-by';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ButaneFile } from '../../machine/butane/config';
 import type { MachineConfig } from '../../machine/config/machine-config';
@@ -116,7 +115,7 @@ export function containerdFileAdvice(plan: ClusterPlan, machines: readonly Machi
       return advice === undefined ? [] : [{ advice, host: machine.host }];
     }),
   );
-  return [...groupBy(found, ({ advice }) => advice.details.message).values()].map((same) => {
+  return [...Map.groupBy(found, ({ advice }) => advice.details.message).values()].map((same) => {
     const { type, details } = same[0]!.advice;
     return { type, details: { ...details, given: same.map(({ host }) => host).join(', ') } };
   });

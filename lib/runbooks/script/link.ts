@@ -2,7 +2,6 @@
  * Makes one script of self-contained steps. Each command of a step defines the functions that it calls, so that an
  * operator can paste it from the document. A script defines each function once, and only if something calls it.
  */
-import { groupBy } from '../../core/group-by';
 
 /** A function at the margin of some code. */
 interface Definition {
@@ -55,7 +54,7 @@ function findDefinitions(code: string): readonly Definition[] {
 
 /** One pass over the code: a search for each definition would take a quarter of a synth's time. */
 function remove(code: string, definitions: readonly Definition[]): string {
-  const byName = groupBy(definitions, ({ name }) => name);
+  const byName = Map.groupBy(definitions, ({ name }) => name);
   let kept = '';
   let position = 0;
   for (const { 0: name, index } of code.matchAll(/^\w+(?=\(\) )/gm)) {

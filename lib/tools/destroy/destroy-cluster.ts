@@ -3,7 +3,6 @@ import { join, parse } from 'node:path';
 
 import { Lock } from '../../changes/lock/lock';
 import { contradicts, readOwner } from '../../changes/owner';
-import { groupBy } from '../../core/group-by';
 import type { HostNotice } from '../../kubeadm/installer/destroy/host-scripts';
 import { parseNotices, RESET_PHASES, resetScript } from '../../kubeadm/installer/destroy/host-scripts';
 import type { HostsTeardown } from '../../topology/cluster-step';
@@ -151,7 +150,7 @@ async function resetHosts(run: ApplyRun, teardown: HostsTeardown, hosts: readonl
       }
     }
   } finally {
-    for (const [text, where] of groupBy(notices, (notice) => notice.text)) {
+    for (const [text, where] of Map.groupBy(notices, (notice) => notice.text)) {
       run.log.write(`${where[0]!.level}: ${where.map(({ name }) => name).join(', ')}: ${text}\n`);
     }
   }

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 
-import { groupBy } from '../../core/group-by';
 import type { ApplyRun } from '../apply/apply-run';
 import type { ClusterOutput } from '../apply/cluster-output';
 import { CREATION_FILE, readCreationRecord } from '../apply/creation/creation-record';
@@ -38,7 +37,7 @@ export function hostsOf(
     Object.entries(hosts).map(([name, { role, address }]) => ({ name, role, address })),
   );
   const keyOf = ({ name, address }: ClusterHost): string => address ?? name;
-  return [...groupBy(all, keyOf)].flatMap(([key, [first]]) => (except.map(keyOf).includes(key) ? [] : first!));
+  return [...Map.groupBy(all, keyOf)].flatMap(([key, [first]]) => (except.map(keyOf).includes(key) ? [] : first!));
 }
 
 /** @throws CommandError if the record whose hosts `hostsOf` includes has none of the program's masters. */

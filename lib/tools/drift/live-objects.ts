@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterObject, Kubectl, KubectlAnswer } from '../system/kubectl';
 import type { Progress } from '../system/progress';
@@ -24,7 +23,7 @@ export function readLiveObjects(
   progress: Progress,
 ): ReadonlyMap<ClusterObject, LiveObject> {
   // Objects without a namespace are in that of the context, or of a kind that has none: only kubectl knows.
-  const kinds = [...groupBy(manifests, (one) => `${resourceOf(one)} ${namespaceOf(one) === undefined}`).values()];
+  const kinds = [...Map.groupBy(manifests, (one) => `${resourceOf(one)} ${namespaceOf(one) === undefined}`).values()];
   return new Map(
     kinds.flatMap((ofKind, i) => {
       progress.show(`Reading kind ${i + 1} of ${kinds.length}: ${String(ofKind[0]!.kind)}`);
@@ -37,7 +36,7 @@ export function readLiveObjects(
 function readKind(manifests: readonly ClusterObject[], kubectl: Kubectl): readonly LiveEntry[] {
   if (manifests.length === 1) return readByName(manifests, kubectl);
   const first = manifests[0]!;
-  const namespaces = [...groupBy(manifests, namespaceOf).values()];
+  const namespaces = [...Map.groupBy(manifests, namespaceOf).values()];
   const place = namespaces.length > 1 ? { allNamespaces: true } : { namespace: namespaceOf(first) };
   const answer = kubectl.get({ resource: resourceOf(first), ...place });
   if (answer.refusal !== 'forbidden') return match(manifests, answer);
@@ -54,7 +53,7 @@ function readByName(manifests: readonly ClusterObject[], kubectl: Kubectl): read
 
 function match(manifests: readonly ClusterObject[], answer: KubectlAnswer): readonly LiveEntry[] {
   const { objects, forbiddenNames, ...refusal } = answer;
-  const byName = new Map([...groupBy(objects, nameOf)].map(([name, same]) => [name, indexByNamespace(same)]));
+  const byName = new Map([...Map.groupBy(objects, nameOf)].map(([name, same]) => [name, indexByNamespace(same)]));
   return manifests.map((manifest) => {
     const name = nameOf(manifest);
     // A role may allow only some of the names.

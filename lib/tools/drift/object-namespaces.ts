@@ -5,7 +5,6 @@ import { digestsIn } from '../../changes/lock/contents';
 import { keyOfObject } from '../../changes/lock/object-keys';
 import { objectKeysOf } from '../../changes/lock/object-origins';
 import { startObjectRow } from '../../changes/target';
-import { groupBy } from '../../core/group-by';
 import { fieldAt, fieldsAt, stringAt } from '../../core/schema/fields-at';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import { ownedFieldsOf } from './field-owners';
@@ -82,11 +81,11 @@ function findCopies(
   // An imported object in another namespace may belong to another tool.
   const delivered = new Set(objectKeysOf(record).filter((key) => !record.imported?.includes(key)));
   const copies = new Map<string, readonly Copy[]>();
-  for (const [resource, ofKind] of groupBy(unplaced, resourceOf)) {
+  for (const [resource, ofKind] of Map.groupBy(unplaced, resourceOf)) {
     const live = ofKind.some((one) => delivered.has(keyOfObject(one))) ? listEverywhere(resource, kubectl) : [];
     const hasNamespace = live[0] ? namespaceOf(live[0]) !== undefined : isNamespaced(ofKind[0]!, manifests, kubectl);
     if (!hasNamespace) continue;
-    const byName = groupBy(live, nameOf);
+    const byName = Map.groupBy(live, nameOf);
     for (const manifest of ofKind) {
       const key = keyOfObject(manifest);
       const recorded = record.contents?.[key] ?? record.network?.[key];
@@ -143,5 +142,5 @@ function oldestFirst(copies: readonly Copy[]): readonly Copy[] {
 }
 
 function mostFrequent(names: readonly string[]): string | undefined {
-  return [...groupBy([...names].sort(), (name) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
+  return [...Map.groupBy([...names].sort(), (name) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import { fieldAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { mayProvideModule } from '../../deckhouse/modules/missing-dependency';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
@@ -57,7 +56,7 @@ export function tryObjects(
     // An error does not always name its object.
     else for (const object of batch) tryBatch([object]);
   };
-  for (const same of groupBy(objects, managerOf).values()) {
+  for (const same of Map.groupBy(objects, managerOf).values()) {
     for (let i = 0; i < same.length; i += OBJECTS_PER_CALL) tryBatch(same.slice(i, i + OBJECTS_PER_CALL));
   }
   return results;

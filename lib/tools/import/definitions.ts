@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import type { InputFile } from '../../existing/input-files';
 import type { Inventory } from '../../existing/inventory';
 import { withoutRepeats } from '../../existing/repeated-objects';
@@ -17,7 +16,7 @@ export interface Rival {
  * which `kubectl apply` leaves in the cluster.
  */
 export function keepOneDefinition(inventory: Inventory): readonly Rival[] {
-  const byFile = groupBy(inventory.objects, inputOf);
+  const byFile = Map.groupBy(inventory.objects, inputOf);
   const { unique, problems } = withoutRepeats([...byFile.values()].flatMap((objects) => [...objects].reverse()));
   inventory.keepOnly(unique);
   return problems.map(({ object, first: taken }) => {

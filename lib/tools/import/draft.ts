@@ -2,7 +2,6 @@ import { basename } from 'node:path';
 
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
-import { groupBy } from '../../core/group-by';
 import { onceFor } from '../../core/once-for';
 import type { Fields } from '../../core/schema/fields-at';
 import { omitKeys } from '../../core/schema/fields-at';
@@ -240,7 +239,7 @@ const repeatedNames = onceFor(({ objects }: ImportInput): ReadonlySet<string> =>
 });
 
 const unknownByObject = onceFor(({ verdict }: ImportInput) =>
-  groupBy([...verdict.problems, ...verdict.ofPlaceholders].filter(isUnknown), ({ object }) => object),
+  Map.groupBy([...verdict.problems, ...verdict.ofPlaceholders].filter(isUnknown), ({ object }) => object),
 );
 
 const firstErrors = onceFor(({ verdict }: ImportInput): ReadonlyMap<unknown, Diagnostic<ObjectPlace>> => {

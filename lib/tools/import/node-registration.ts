@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import { groupBy } from '../../core/group-by';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { scalarText } from '../../core/schema/fields-at';
@@ -40,7 +39,7 @@ export function importNodeRegistration(
   draft: Draft,
   hosts: Readonly<Record<Role, readonly ExistingHost[]>>,
 ): Fields | undefined {
-  const gaps = groupBy([...draft.input.kubelets], ([, { gap }]) => gap);
+  const gaps = Map.groupBy([...draft.input.kubelets], ([, { gap }]) => gap);
   const unread = [...gaps].flatMap(([gap, nodes]) =>
     gap === undefined ? [] : [`${gap} (${nodes.map(([name]) => name).join(', ')})`],
   );
@@ -119,7 +118,7 @@ function findShared(
   omitted: Set<string>,
 ): readonly Fields[] {
   const all = hosts.flatMap((host) => split(host).map((setting) => ({ ...setting, host })));
-  const byLabel = [...groupBy(all, ({ label }) => label)].sort(([a], [b]) => (a < b ? -1 : 1));
+  const byLabel = [...Map.groupBy(all, ({ label }) => label)].sort(([a], [b]) => (a < b ? -1 : 1));
   return byLabel.flatMap(([label, settings]) => {
     const { props } = settings[0]!;
     const owners = [...new Set(settings.map(({ host }) => host))].map(({ source }) => source);

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/group-by';
 import { versionLines } from '../../existing/check/check-files';
 import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
 import { describeDifference, lineDifferences } from './compare-objects';
@@ -57,7 +56,7 @@ export function reportText(program: ImportedProgram): string {
   const outcomes = collectOutcomes(program);
   const results = Object.entries(HEADINGS).map(([result, heading]) => {
     const own = outcomes.filter((one) => one.result === result);
-    const groups = groupBy(own, ({ reasons }) => reasons.join('\n'));
+    const groups = Map.groupBy(own, ({ reasons }) => reasons.join('\n'));
     return renderSection(
       `${heading} (${own.length})`,
       [...groups].flatMap(([reasons, same]) => [

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 
-import { groupBy } from '../../core/group-by';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { variablesIn } from '../../existing/secrets/secret-text';
@@ -142,7 +141,7 @@ function reportPod(draft: Draft, pod: SourceObject, edits: readonly PodEdit[], m
   const reason = 'kubeadm writes it from the configuration in the program';
   draft.leaveOut(pod, edits.length === 0 ? reason : `${reason}, but without the edits under "To look at"`, subject);
   if (edits.length === 0) return;
-  const changes = [...groupBy(edits, ({ change }) => change)].map(
+  const changes = [...Map.groupBy(edits, ({ change }) => change)].map(
     ([change, some]) => `${change} ${some.map(({ label }) => label).join(', ')}`,
   );
   draft.notes.push(`${subject} (${placeOf(pod)}) has edits that are not in the program: ${changes.join('; ')}.`);

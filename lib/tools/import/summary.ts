@@ -1,5 +1,4 @@
 import { counted } from '../../core/errors/format';
-import { groupBy } from '../../core/group-by';
 import { versionLines } from '../../existing/check/check-files';
 import { ONLY_IN_PODS } from './compare-objects';
 import type { ImportedProgram } from './imported-program';
@@ -40,8 +39,8 @@ export function unsavedSettings({ trial }: ImportedProgram): readonly string[] {
 
 function countLines(program: ImportedProgram): readonly string[] {
   const { draft } = program;
-  const results = groupBy(collectOutcomes(program), ({ result }): string => result);
-  const tools = [...groupBy([...draft.input.rendered.workloads.values()], (tool) => tool)];
+  const results = Map.groupBy(collectOutcomes(program), ({ result }): string => result);
+  const tools = [...Map.groupBy([...draft.input.rendered.workloads.values()], (tool) => tool)];
   const templates = draft.input.inventory.filesOf('template').length;
   const kept = draft.keptValues().length;
   return [

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 
-import { groupBy } from '../../../core/group-by';
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
@@ -92,7 +91,7 @@ function setupVariables({ masters, workers }: HardenClusterProps): Readonly<Reco
     const rows = [...masters, ['*', workers] as const].flatMap(([host, setup]) =>
       linesOf(setup).map((line) => ({ host, line })),
     );
-    const groups = [...groupBy(rows, ({ line }) => line)];
+    const groups = [...Map.groupBy(rows, ({ line }) => line)];
     return groups.map(([line, group]) => `${group.map(({ host }) => host).join()} ${line}`).join('\n');
   };
   return {

@@ -3,7 +3,6 @@ import { kindOf } from '../../../changes/lock/object-keys';
 import { mainObjectsOf } from '../../../changes/rows/pod-network';
 import type { DraftRow, Row } from '../../../changes/target';
 import { startObjectRow } from '../../../changes/target';
-import { groupBy } from '../../../core/group-by';
 import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
@@ -22,7 +21,7 @@ import { changedNode, nodeKey } from './node-changes';
  * is shown, and needs a consent that `--yes` does not give. An imported object needs it even if it is missing.
  */
 export function reviewFirstDeliveries(run: ApplyRun, live: LiveChanges): FirstDeliveries {
-  const changes = groupBy(unplannedChanges(live, []), ({ target }) => target.name);
+  const changes = Map.groupBy(unplannedChanges(live, []), ({ target }) => target.name);
   const isMissing = (key: string): boolean =>
     changes.get(key)?.some(({ property, after }) => property === undefined && after === 'new') === true;
   const uncompared = new Set([...live.unseen.map(({ target }) => target.name), ...live.encrypted]);

@@ -4,7 +4,6 @@ import { keyOfObject, normalizeKey } from '../../../changes/lock/object-keys';
 import { entryDigest } from '../../../changes/rows/machine-configs';
 import type { DraftRow } from '../../../changes/target';
 import { targetId } from '../../../changes/target';
-import { groupBy } from '../../../core/group-by';
 import type { Differences } from '../../drift/cluster-differences';
 import { findDifferences } from '../../drift/cluster-differences';
 import { Progress } from '../../system/progress';
@@ -75,8 +74,8 @@ export function narrowChanges(live: LiveChanges, isSelected: (key: string) => bo
 
 /** The live changes that no row of the plan shows. An object with secrets is only named. */
 export function unplannedChanges({ changes, secret }: LiveChanges, plan: readonly DraftRow[]): readonly DraftRow[] {
-  const planned = groupBy(plan, ({ target }) => targetId(target));
-  return [...groupBy(changes, ({ target }) => targetId(target))].flatMap(([id, ofObject]): readonly DraftRow[] => {
+  const planned = Map.groupBy(plan, ({ target }) => targetId(target));
+  return [...Map.groupBy(changes, ({ target }) => targetId(target))].flatMap(([id, ofObject]): readonly DraftRow[] => {
     const rows = planned.get(id) ?? [];
     const unplanned = ofObject.filter((change) => !rows.some((row) => shows(row, change)));
     const [first] = unplanned;
@@ -113,7 +112,7 @@ export function describeLiveChanges(
     run.log.style,
   );
   const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
-  const files = [...groupBy(unplanned, ({ host }) => host)].map(
+  const files = [...Map.groupBy(unplanned, ({ host }) => host)].map(
     ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,
   );
   return [

@@ -1,6 +1,5 @@
 import { hostOfTarget } from '../../../changes/compare/platform-rules';
 import type { Row } from '../../../changes/target';
-import { groupBy } from '../../../core/group-by';
 import { PLATFORMS } from '../../../plan/compare-clusters';
 import { section } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
@@ -80,7 +79,9 @@ function hostsOf(lines: readonly NodeChange[]): readonly string[] {
 }
 
 function formatLines(lines: readonly NodeChange[]): readonly string[] {
-  return [...groupBy(lines, ({ change }) => change)].map(([change, same]) => `${hostsOf(same).join(', ')}: ${change}`);
+  return [...Map.groupBy(lines, ({ change }) => change)].map(
+    ([change, same]) => `${hostsOf(same).join(', ')}: ${change}`,
+  );
 }
 
 function mayOverwrite(run: ApplyRun, lines: readonly NodeChange[]): boolean {
