@@ -255,7 +255,7 @@ export const CLOUD = {
     level: 'warning',
     title: 'machines would move, because the lock does not know their zones',
     explanation:
-      'Locks of kvorum 0.1.0 do not record the zones of hosts. So with another list of zones, all machines are ' +
+      'The lock lists the zones of the hosts as unknown. So with another list of zones, all machines are ' +
       'distributed again, although most of them could stay.',
     fix: 'restore the old `zones`, run the program and `kvorum accept`, and then change them',
     source: 'kvorum',

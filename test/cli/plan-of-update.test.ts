@@ -8,6 +8,7 @@ import type { ClusterOutput } from '../../lib/tools/apply/cluster-output';
 import { isNewlyTracked } from '../../lib/tools/apply/record/newly-tracked';
 import { describeOpenRows, recordWorkOfPeople } from '../../lib/tools/apply/record/open-rows';
 import { digestOfProgram } from '../../lib/tools/project/program-digest';
+import { migrated } from '../changes/earlier-lock';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
 import { changed, edit } from '../cluster/changed-programs';
@@ -212,7 +213,7 @@ it('apply asks nobody to set a proxy that an older lock did not track', () => {
   const proxy = { value: 'http://proxy.example.org', change: 'unknown' } as const;
   const wanted = { ...record, fields: { ...record.fields, 'ClusterConfiguration proxy.httpProxy': proxy } };
   const tracked = { ...record.tracked, ClusterConfiguration: ['*'] };
-  const deployed = { ...record, tracked, library: '0.0.1', program: digestOfProgram() };
+  const deployed = migrated({ ...record, tracked, library: '0.2.0', program: digestOfProgram() });
   const rows = compareClusters(deployed, wanted);
   const cluster = { name: 'prod', deployed, wanted, rows, lockPath: LOCK } as unknown as ClusterOutput;
   expect(rows.map((row) => isNewlyTracked(cluster, row))).toEqual([true]);

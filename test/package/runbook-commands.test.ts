@@ -69,22 +69,22 @@ describe('with one cluster', () => {
   });
 
   describe('and a lock of a newer release', () => {
-    function putNewerLock(version: number): void {
+    function putNewerLock(version: number, masters: number): void {
       const { clusters } = JSON.parse(readFileSync(at('kvorum.out/prod/shape.json'), 'utf8'));
-      const { m3: _m3, m2: _m2, ...hosts } = clusters.prod.hosts;
-      const prod = { ...clusters.prod, masters: 1, hosts };
+      const hosts = Object.fromEntries(Object.entries(clusters.prod.hosts).slice(0, masters));
+      const prod = { ...clusters.prod, masters, hosts };
       put('kvorum.lock.json', JSON.stringify({ version, writer: '10.0.0', clusters: { prod } }));
     }
 
     test.each([3, 99])('an emergency runbook starts if the lock has version %d', (version) => {
-      putNewerLock(version);
+      putNewerLock(version, 3);
       expect(kvorum('run replace-master --help')).toMatchObject({ status: 0 });
       replaceScript('prod/runbooks/replace-master', 30);
       expect(kvorum('run replace-master --dead m1')).toMatchObject({ status: 30 });
     });
 
     test('the runbook of a planned change starts only with --allow-downgrade', () => {
-      putNewerLock(3);
+      putNewerLock(3, 1);
       expect(kvorum('run')).toMatchObject({ status: 0 });
       replaceScript('prod/runbooks/scale-masters', 30);
       expect(kvorum('run scale-masters')).toMatchObject({ status: 1, stderr: expect.stringContaining('npm install') });

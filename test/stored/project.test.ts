@@ -84,11 +84,12 @@ describe.each(withLock)('the lock of %s', (release) => {
     expect(command('plan').code).toBe(0);
   });
 
-  it('also accepts it without a synth in between', () => {
+  it("asks for a synth before it accepts that release's output, and keeps the journal", () => {
     checkOut(release);
-    expect(command('accept')).toMatchObject({ code: 0, err: '' });
+    const err = expect.stringMatching(/is from kvorum 0\.\d\.0: run the program again/);
+    expect(command('accept')).toMatchObject({ code: 1, err });
     synth(1);
-    expect(command('plan').code).toBe(0);
+    expect(command('accept')).toMatchObject({ code: 0, err: '' });
   });
 });
 

@@ -98,7 +98,7 @@ export interface ClusterRecord {
    */
   readonly tracked?: Readonly<Record<string, readonly string[]>>;
   /**
-   * The parts and fields that the record lacks because nobody knows them, as after a migration or an adoption: `zones`,
+   * The parts and fields that the record lacks because they are unknown, as after a migration or an adoption: `zones`,
    * `kubeadm anonymousRequests`. `kvorum apply` fills them in.
    *
    * @default - none

@@ -19,7 +19,7 @@ export type UnknownPart = keyof typeof PARTS | `${string} ${string}`;
 
 type PartlyKnown = Pick<ClusterRecord, 'unknown'>;
 
-/** Whether a record lacks a part because nobody knows it, and not because the cluster has none. */
+/** Whether a record lacks a part because it is unknown, and not because the cluster has none. */
 export function isUnknown({ unknown = [] }: PartlyKnown, part: UnknownPart): boolean {
   return unknown.includes(part);
 }

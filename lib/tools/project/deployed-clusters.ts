@@ -11,6 +11,7 @@ import { PLAN_VERSION, planOf } from '../../changes/written-plan';
 import { KvorumError } from '../../core/errors/error';
 import { findClosest } from '../../core/errors/format';
 import { digestOfCluster } from '../../changes/lock/revision';
+import { LIBRARY_VERSION } from '../../core/version';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
 
@@ -127,7 +128,7 @@ export interface ComparedCluster extends ChangedCluster {
  *
  * @param isOfLock Whether the synth also compared it with this lock.
  * @returns Undefined if the cluster is not in the lock.
- * @throws CommandError if the lock has changed since the synth.
+ * @throws CommandError if the lock has changed since the synth, as it does in a migration.
  */
 export function compareWithLock(
   lock: Lock,
@@ -144,7 +145,11 @@ export function compareWithLock(
     return { name, formerly, deployed, wanted, plan: undefined, changes: [] };
   }
   if (isStale) {
-    throw new CommandError(`the lock has changed since ${name} was synthesized: run the program again`);
+    const why =
+      wanted.library === LIBRARY_VERSION
+        ? `the lock has changed since ${name} was synthesized`
+        : `the output of ${name} is from kvorum ${wanted.library}`;
+    throw new CommandError(`${why}: run the program again`);
   }
   const changes = plan?.changes ?? compareClusters(deployed, wanted).map(toChange);
   return { name, formerly, deployed, wanted, plan, changes };
