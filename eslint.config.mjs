@@ -52,6 +52,19 @@ export default tseslint.config(
     },
   },
   {
+    // Tests have no type information, so the rule about floating promises does not see them.
+    files: ['test/**/*.ts'],
+    rules: {
+      'no-restricted-syntax': [
+        'error',
+        {
+          selector: "ExpressionStatement > CallExpression[callee.object.name='fc'][callee.property.name='assert']",
+          message: 'Await fc.assert, or the test cannot fail.',
+        },
+      ],
+    },
+  },
+  {
     // Tests hand in what the types forbid, on purpose.
     files: ['test/**/*.ts', 'bench/**/*.ts', 'examples/**/*.ts'],
     rules: {

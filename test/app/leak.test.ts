@@ -97,9 +97,9 @@ function stackOf(app: ClusterApp): TerraformStack {
   return (app.node.tryFindChild('infra') as TerraformStack | undefined) ?? new TerraformStack(app, 'infra');
 }
 
-test('no text, error or open file ever holds a secret, wherever it is put and whatever else fails', () => {
+test('no text, error or open file ever holds a secret, wherever it is put and whatever else fails', async () => {
   let written = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.subarray(Object.keys(places), { minLength: 1, maxLength: 4 }),
       fc.constantFrom(...Object.keys(sources)),

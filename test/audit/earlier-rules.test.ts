@@ -79,9 +79,9 @@ test.each([
     fc.array(rule(fc.integer({ min: 0, max: 100 }).map((i) => ['a', `u${i}`])), { minLength: 300, maxLength: 400 }),
     5,
   ],
-])('the first covering rule matches a brute-force search: %s', (_, policies, count) => {
+])('the first covering rule matches a brute-force search: %s', async (_, policies, count) => {
   let found = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(policies, (rules) => {
       const policy = { rules };
       for (const [i, narrow] of rules.entries()) {

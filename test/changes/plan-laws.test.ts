@@ -237,7 +237,7 @@ describe('each field of an object', () => {
   // Credentials are all secret but for one field.
   const kinds = OBJECT_KINDS.filter(({ kind }) => kind !== 'SSHCredentials');
 
-  it.each(kinds.map((table) => [table.kind, table] as const))('%s', (_kind, table) => {
+  it.each(kinds.map((table) => [table.kind, table] as const))('%s', async (_kind, table) => {
     const Kind = classOf(table);
     const program =
       (body: object): Program =>
@@ -246,7 +246,7 @@ describe('each field of an object', () => {
         new Kind(app.node.findChild('prod'), 'object', { metadata: { name: 'object' }, ...body });
       };
     let compared = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(...bodies(2), (one, other) => {
         const changes = changesBetween(program(one as object), program(other as object));
         if (changes === undefined) return;

@@ -47,9 +47,9 @@ test('a worker keeps its row if a node group with the same name changes too', ()
   );
 });
 
-test('hosts, groups and objects get one row each, whatever names they share', () => {
+test('hosts, groups and objects get one row each, whatever names they share', async () => {
   const name = fc.constantFrom('gpu', 'db', 'masters');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ host: name, group: name, object: name }), (names) => {
       const [before, after] = recordsOf(names);
       const targets = compareClusters(before, after).map(({ target }) => targetId(target));

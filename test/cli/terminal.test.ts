@@ -44,9 +44,9 @@ test('a terminal gets equal rows as one, within its width; a log gets a line for
   expect(formatRows(changes)).toHaveLength(3);
 });
 
-test('a table keeps every word in order and fits, with or without color', () => {
+test('a table keeps every word in order and fits, with or without color', async () => {
   const cell = fc.array(fc.stringMatching(/^[a-z]{1,50}$/), { maxLength: 6 }).map((words) => words.join(' '));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(cell, cell, cell)), fc.integer({ min: 60, max: 200 }), (cells, width) => {
       const rows = cells.map((row) => ({ cells: row, color: 'red' as const }));
       const lines = formatTable(rows, { width, hasColor: false });

@@ -136,8 +136,8 @@ describe('bad input gives a library error, never a crash', () => {
     Error.stackTraceLimit = limit;
   });
 
-  it.each(Object.entries({ ...VALUES, ...METHODS }))('%s', (_name, make) => {
-    fc.assert(
+  it.each(Object.entries({ ...VALUES, ...METHODS }))('%s', async (_name, make) => {
+    await fc.assert(
       fc.property(anything, (given) => {
         // Whatever else is thrown fails the test.
         for (const error of errorsOf(() => make(given as never))) expect(error.code).toMatch(/^KV\d{4}$/);

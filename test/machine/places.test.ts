@@ -195,11 +195,11 @@ describe('content hidden by mount units', () => {
     expect(codesFound(machineWith([new DataDisk({ ...outer, bindings }), inner]))).toEqual([]);
   });
 
-  it('is derived from the unit name, which can be unescaped', () => {
+  it('is derived from the unit name, which can be unescaped', async () => {
     const segment = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 8 }).filter((text) => {
       return !/[/\0]/.test(text) && text !== '.' && text !== '..' && Buffer.from(text).toString() === text;
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(segment, { maxLength: 4 }), (segments) => {
         const path = `/${segments.join('/')}`;
         expect(unescapePath(escapePath(path))).toBe(path);

@@ -59,9 +59,9 @@ describe("a machine's Butane text, transpiled", () => {
 
   it.each<FcosImageOptions>([{ butane: '1.0.0' }, { butane: '1.3.0' }, { butane: '1.7.0' }])(
     'equals the Ignition config written next to it: any strings, bytes and modes, for %j',
-    (options) => {
+    async (options) => {
       const os = MachineOs.altContainer(options);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(file, { minLength: 1, maxLength: 3 }), bytes, (given, data) => {
           const machine = new MachineConfig(ClusterApp.forTesting(), 'm', { os });
           given.forEach(({ contents, mode }, i) => machine.addFile({ path: `/f${i}`, contents, mode }));

@@ -16,6 +16,7 @@ import { Lock } from '../../lib/changes/lock/lock';
 import type { Row } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import { takeChanges, takeOrdinaryChanges, withoutManifests } from '../../lib/plan/delivered-changes';
+import { migrated } from '../changes/earlier-lock';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed } from '../cluster/changed-programs';
@@ -307,7 +308,12 @@ describe("a change that only reaches dhctl's files", () => {
     const wanted = recordOf(proxy('http://proxy.example.org:3128'));
     const { 'ClusterConfiguration proxy.httpProxy': _url, ...fields } = wanted.fields;
     const tracked = { ...wanted.tracked, ClusterConfiguration: ['*'] };
-    const deployed = { ...wanted, fields, tracked, objects: { ...wanted.objects, 'Namespace/old': '0123456789ab' } };
+    const deployed = migrated({
+      ...wanted,
+      fields,
+      tracked,
+      objects: { ...wanted.objects, 'Namespace/old': '0123456789ab' },
+    });
     expect(compareClusters(deployed, wanted)[0]).toMatchObject({ effect: 'not compared', delivery: 'person' });
     const { record } = takeChanges(deployed, wanted, by('person'));
     expect(compareClusters(record, wanted).map(show)).toEqual(['deletion: Namespace old']);

@@ -117,7 +117,7 @@ const asReleased = ({ wanted }: ClusterOutput): ClusterRecord => ({
 it.each([
   ['kubeadm', kubeadm, () => kubeadm(ClusterNetwork.flannel({ backend: 'host-gw' }))],
   ['Deckhouse', deckhouse, deckhouse],
-])('%s sends every recorded object of a random tree, Namespaces and CRDs first', (_, program, edited) => {
+])('%s sends every recorded object of a random tree, Namespaces and CRDs first', async (_, program, edited) => {
   const trees = fc.array(fc.tuple(fc.constantFrom(...PARTS), fc.nat()), { maxLength: 25, size: 'max' });
   const layouts = fc.constantFrom(...Object.values(YamlOutputType).filter((type) => typeof type === 'number'));
   const property = fc.property(trees, trees, layouts, (tree, added, layout) => {
@@ -133,7 +133,7 @@ it.each([
     const rows = changed.rows.map(({ target }) => target.name).filter((key) => key in changed.wanted.objects);
     expect(sentBy(selectTasks(changed, SELECTION))).toEqual(expect.arrayContaining(rows));
   });
-  fc.assert(property, runs(cases(40)));
+  await fc.assert(property, runs(cases(40)));
 });
 
 it.each([

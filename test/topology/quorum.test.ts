@@ -26,8 +26,8 @@ it('every value of replicas is sound', () => {
   for (const replicas of REPLICAS) expect(isQuorate(mastersOf(replicas), replicas === '2+arbiter')).toBe(true);
 });
 
-it('two quorums always share a member, and a quorum survives the tolerated losses', () => {
-  fc.assert(
+it('two quorums always share a member, and a quorum survives the tolerated losses', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1000 }), (members) => {
       expect(2 * quorumOf(members)).toBeGreaterThan(members);
       expect(members - tolerated(members)).toBe(quorumOf(members));
@@ -37,8 +37,8 @@ it('two quorums always share a member, and a quorum survives the tolerated losse
   );
 });
 
-it('only a sound member count tolerates more failures than the count below it', () => {
-  fc.assert(
+it('only a sound member count tolerates more failures than the count below it', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 2, max: 1000 }), (masters) => {
       expect(isQuorate(masters, false)).toBe(tolerated(masters) > tolerated(masters - 1));
     }),
@@ -46,8 +46,8 @@ it('only a sound member count tolerates more failures than the count below it', 
   );
 });
 
-it('an arbiter is sound only with two masters', () => {
-  fc.assert(
+it('an arbiter is sound only with two masters', async () => {
+  await fc.assert(
     fc.property(fc.nat(100), (masters) => isQuorate(masters, true) === (masters === 2)),
     runs(100),
   );

@@ -20,7 +20,7 @@ const strings = fc.oneof(
 );
 
 /** Manifests with one arbitrary string each, in a place that the writer treats in its own way. The same for the same seed. */
-export function arbitraryDocuments(count: number): readonly object[] {
+export async function arbitraryDocuments(count: number): Promise<readonly object[]> {
   const places = fc.constantFrom<(text: string) => object>(
     (text) => ({ kind: text, last: 1 }),
     (text) => ({ data: { key: text } }),
@@ -30,5 +30,5 @@ export function arbitraryDocuments(count: number): readonly object[] {
     // The control character makes the fast writer pass the whole document to the library of cdk8s.
     (text) => ({ bell: '\u0007', data: { [text]: text }, args: [text] }),
   );
-  return fc.sample(fc.tuple(places, strings), runs(count)).map(([place, text]) => place(text));
+  return (await fc.sample(fc.tuple(places, strings), runs(count))).map(([place, text]) => place(text));
 }

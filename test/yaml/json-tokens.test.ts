@@ -77,7 +77,7 @@ it('reads long input without recursion', () => {
   expect(tokensOf(JSON.stringify('a"b'.repeat(1_000_000)))).toHaveLength(1);
 });
 
-it('accepts what JSON.parse accepts, and reads the same strings', () => {
+it('accepts what JSON.parse accepts, and reads the same strings', async () => {
   const damaged = fc
     .tuple(
       fc.json(),
@@ -89,7 +89,7 @@ it('accepts what JSON.parse accepts, and reads the same strings', () => {
         text,
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(damaged, (text) => {
       let isJson = true;
       try {
@@ -101,7 +101,7 @@ it('accepts what JSON.parse accepts, and reads the same strings', () => {
     }),
     runs(5_000),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (value) => {
       const tokens = new JsonTokens(JSON.stringify(value));
       expect(tokens.next()).toBe('text');

@@ -72,10 +72,10 @@ function platform(app: App): void {
   job.node.addDependency(new DependencyGroup(settings, group));
 }
 
-test('a random program gives the same bytes and order as cdk8s, whenever cdk8s writes all of its objects', () => {
+test('a random program gives the same bytes and order as cdk8s, whenever cdk8s writes all of its objects', async () => {
   let compared = 0;
   let circular = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(programs, fc.constantFrom(...types), (program, yamlOutputType) => {
       const props = { yamlOutputType, recordConstructMetadata: true };
       const expected = outcome(App, (app) => build(app, program), props);

@@ -67,7 +67,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
     it.each(kinds)('%s: what the library accepts, the server accepts', async (_kind, table, Make) => {
       let accepted = 0;
       await fc.assert(
-        fc.asyncProperty(text, bodies(table), async (name, body) => {
+        fc.property(text, bodies(table), async (name, body) => {
           const result = judged(Make, release, { metadata: { name }, ...body });
           if ('errors' in result) return;
           accepted += 1;
@@ -81,7 +81,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
 
     it.each(kinds)('%s: one damaged value is rejected with a code, or is harmless', async (_kind, table, Make) => {
       await fc.assert(
-        fc.asyncProperty(text, bodies(table), fc.nat(), DAMAGES, async (name, body, where, damage) => {
+        fc.property(text, bodies(table), fc.nat(), DAMAGES, async (name, body, where, damage) => {
           const props = { metadata: { name }, ...body };
           const paths = pathsOf(props).filter((path) => path.length > 0);
           const path = paths[where % paths.length] ?? [];
@@ -96,10 +96,10 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       );
     });
 
-    it('no error, placeholder or manifest leaks the secret of damaged credentials', () => {
+    it('no error, placeholder or manifest leaks the secret of damaged credentials', async () => {
       const password = release.isAtLeast('1.71') ? 'sudoPasswordEncoded' : 'sudoPassword';
       const secrets = [SecretValue.unsafePlainText(SECRET), SECRET];
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.constantFrom(...secrets),
           fc.constantFrom(...secrets),
@@ -137,7 +137,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
 
     itAtLength('ModuleConfig: one damaged value is rejected with a code, or is harmless', async () => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           fc.constantFrom('deckhouse', 'prometheus'),
           fc.boolean(),
           fc.nat(),

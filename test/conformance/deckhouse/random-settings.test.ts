@@ -126,7 +126,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
   describeConformance('random settings and documents', { shared: schemaNeeds, judges: ['module-settings'] }, () => {
     it.each(MODULES)(
       "%s: settings in the newest format are converted to match this release's schema",
-      (module, shape, Make) => {
+      async (module, shape, Make) => {
         const written: object[] = [];
         const generation = {
           release,
@@ -135,7 +135,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
           // The placeholder of a secret is not Base64.
           without: [...(PATCH_SETTINGS[module] ?? []), 'cloudDNSServiceAccount'],
         };
-        fc.assert(
+        await fc.assert(
           fc.property(fitting(shape, generation), (settings) => {
             const result = made(Make, release, { settings });
             if (result === undefined) return;
@@ -157,10 +157,10 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       },
     );
 
-    it.each(DOCUMENTS)("%s: what the library accepts, dhctl's schema accepts", (kind, fields, Make) => {
+    it.each(DOCUMENTS)("%s: what the library accepts, dhctl's schema accepts", async (kind, fields, Make) => {
       let accepted = 0;
       const shape: AnySchema = { type: 'object', fields };
-      fc.assert(
+      await fc.assert(
         fc.property(fitting(shape, { release, texts }), (props) => {
           const result = made(Make, release, props as object);
           if (result === undefined) return;
@@ -173,11 +173,11 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       expect(accepted).toBeGreaterThan(RUNS / 10);
     });
 
-    it('whole clusters: the settings match the schemas, and the number of masters stays odd', () => {
+    it('whole clusters: the settings match the schemas, and the number of masters stays odd', async () => {
       const replicas = fc.constantFrom<Replicas>(1, 3, 5, 7);
       const global = fitting(GLOBAL, { release, settings: release.settingsVersion('global'), texts });
       let accepted = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(replicas, fc.nat(3), fc.nat(7), global, (masters, workers, bootstrapped, settings) => {
           const app = ClusterApp.forTesting();
           for (const { code } of findingTypes().filter(isAcknowledgeable)) {

@@ -100,14 +100,17 @@ const AROUND_RULES: Partial<Record<Module, readonly object[]>> = {
 };
 
 /** Random settings that match our schema, and a mutation of each. */
-function mutatedSettings(module: Module, release: DeckhouseRelease): readonly unknown[] {
+async function mutatedSettings(module: Module, release: DeckhouseRelease): Promise<readonly unknown[]> {
   const generation = {
     release,
     settings: release.settingsVersion(module),
     texts: TEXTS,
     without: PATCH_SETTINGS[module],
   };
-  const samples = fc.sample(fc.tuple(fitting(RAW_SETTINGS[module], generation), fc.nat(), DAMAGES), runs(cases(600)));
+  const samples = await fc.sample(
+    fc.tuple(fitting(RAW_SETTINGS[module], generation), fc.nat(), DAMAGES),
+    runs(cases(600)),
+  );
   return samples.flatMap(([settings, place, damage]) => {
     const paths = pathsOf(settings);
     const path = paths[place % paths.length]!;
@@ -138,9 +141,9 @@ describeConformance(
     describe.each(schemaReleases)('with the schemas of %s', (schemas) => {
       const release = DeckhouseRelease.of(RELEASE_OF_SCHEMAS[schemas]);
 
-      it.each(Object.keys(RAW_SETTINGS) as Module[])('agrees with us on mutated settings of %s', (module) => {
+      it.each(Object.keys(RAW_SETTINGS) as Module[])('agrees with us on mutated settings of %s', async (module) => {
         expect(release.settingsVersion(module)).toBe(settingsVersion(schemas, module));
-        const all = [...(AROUND_RULES[module] ?? []), ...mutatedSettings(module, release)].map(asWritten);
+        const all = [...(AROUND_RULES[module] ?? []), ...(await mutatedSettings(module, release))].map(asWritten);
         const verdicts = judgeAllSettings(schemas, module, all).map((theirs, i) => ({
           settings: JSON.stringify(all[i]),
           theirs,

@@ -91,10 +91,10 @@ describeConformance('merged configs', { judges: ignitionJudges }, () => {
     const random = new Mulberry(SEED + spec);
     let merged = 0;
     for (const other of FINISHED) {
-      const sample = (of: (typeof FINISHED)[number], seed: number): readonly object[] =>
+      const sample = (of: (typeof FINISHED)[number], seed: number) =>
         fc.sample(randomConfig(of, 'fitting'), { seed, numRuns: 2 * COUNT });
-      const parents = await valid(sample(spec, SEED + spec));
-      const children = await valid(sample(other, SEED + 10 + other));
+      const parents = await valid(await sample(spec, SEED + spec));
+      const children = await valid(await sample(other, SEED + 10 + other));
       const pairs = Array.from({ length: COUNT }, () => comparable([random.pick(parents), random.pick(children)]));
       expect((await differences(pairs)).slice(0, 3)).toEqual([]);
       merged += (await Promise.all(pairs.map(judged))).filter((json) => json !== '').length;

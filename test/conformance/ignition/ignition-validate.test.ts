@@ -106,9 +106,10 @@ describeConformance('prebuilt configs', { judges: ignitionJudges }, () => {
   it.each<Quality>(['fitting', 'any'])(
     `made from the tables (%s, ${COUNT} of seed ${SEED}) get the same verdict and words`,
     async (quality) => {
-      const configs = FINISHED.flatMap((spec) =>
+      const samples = FINISHED.map((spec) =>
         fc.sample(randomConfig(spec, quality), { seed: SEED + spec, numRuns: Math.ceil(COUNT / FINISHED.length) }),
-      ).map((config) => JSON.stringify(config));
+      );
+      const configs = (await Promise.all(samples)).flat().map((config) => JSON.stringify(config));
       expect((await differences(configs)).slice(0, 5)).toEqual([]);
       const taken = (await judged(configs)).filter(({ error }) => error === '').length;
       expect(taken).toBeGreaterThan(COUNT / 20);

@@ -13,8 +13,8 @@ import { arbitraryDocuments } from '../../yaml/arbitrary-documents';
 describeConformance('the YAML writer', { judges: ['manifest-reader', 'kubectl'] }, () => {
   const folder = freshFolder();
 
-  it(`writes arbitrary strings so that Kubernetes reads them back (seed ${SEED})`, () => {
-    const documents = arbitraryDocuments(cases(80_000));
+  it(`writes arbitrary strings so that Kubernetes reads them back (seed ${SEED})`, async () => {
+    const documents = await arbitraryDocuments(cases(80_000));
     const texts = documents.map((document) => serializeStream([document, document]));
     const misread = readManifests(texts)
       .map((read, i) => ({ document: documents[i], text: texts[i], ...read }))

@@ -46,8 +46,8 @@ describe('a value in an error', () => {
     expect(show(SecretValue.unsafePlainText('hunter2'))).toBe('<secret:plain-text>');
   });
 
-  it('is short, and on one line', () => {
-    fc.assert(
+  it('is short, and on one line', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string({ maxLength: 300 }), fc.anything()), (value) => {
         expect(show(value).length).toBeLessThan(120);
         expect(show(value)).not.toMatch(/[\n\r]/);
@@ -105,8 +105,8 @@ describe('a suggestion', () => {
     expect(findClosest(word, candidates)).toBe(expected);
   });
 
-  it('is one of the candidates, and a candidate matches itself', () => {
-    fc.assert(
+  it('is one of the candidates, and a candidate matches itself', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 20 }), (word) => [undefined, ...known].includes(findClosest(word, known))),
       runs(100),
     );

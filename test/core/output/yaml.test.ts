@@ -106,8 +106,8 @@ describe('strings that Kubernetes would misread if written as cdk8s does', () =>
     expect(starts).toEqual(['--', '{\n', 'a:']);
   });
 
-  it(`arbitrary strings come back through the reader that follows Go's (seed ${SEED})`, () => {
-    for (const document of arbitraryDocuments(3000)) {
+  it(`arbitrary strings come back through the reader that follows Go's (seed ${SEED})`, async () => {
+    for (const document of await arbitraryDocuments(3000)) {
       expect(readDocuments(serializeDocument(document)).map(({ root }) => plain(root))).toEqual([document]);
     }
   });

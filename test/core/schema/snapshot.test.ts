@@ -60,18 +60,18 @@ describe('a snapshot', () => {
     ]);
   });
 
-  it('equals a JSON round trip for JSON values', () => {
+  it('equals a JSON round trip for JSON values', async () => {
     const json = fc
       .jsonValue()
       .map((value) => JSON.parse(JSON.stringify({ value }, (_, v: unknown) => (v === null ? 1 : v))) as unknown);
-    fc.assert(
+    await fc.assert(
       fc.property(json, (value) => expect(snapshot(value, '')).toEqual(value)),
       runs(100),
     );
   });
 
-  it('returns a copy or throws a coded error for any input', () => {
-    fc.assert(
+  it('returns a copy or throws a coded error for any input', async () => {
+    await fc.assert(
       fc.property(
         fc.anything({ withBigInt: true, withMap: true, withNullPrototype: true, withSparseArray: true }),
         (value) => ['', 'KV1203'].includes(fault(value).slice(0, 6)),

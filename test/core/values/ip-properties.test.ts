@@ -8,8 +8,8 @@ const network = fc
   .tuple(address, fc.integer({ min: 0, max: 32 }))
   .map(([a, prefix]) => Cidr.lenient(`${a}/${prefix}`)!);
 
-it('every address round-trips as a string, and sorts by its number', () => {
-  fc.assert(
+it('every address round-trips as a string, and sorts by its number', async () => {
+  await fc.assert(
     fc.property(address, address, (a, b) => {
       const [one, other] = [Ipv4.parse(a), Ipv4.parse(b)];
       expect(one.toString()).toBe(a);
@@ -22,8 +22,8 @@ it('every address round-trips as a string, and sorts by its number', () => {
   );
 });
 
-it('a network with its host bits cleared is canonical, and contains the address', () => {
-  fc.assert(
+it('a network with its host bits cleared is canonical, and contains the address', async () => {
+  await fc.assert(
     fc.property(address, fc.integer({ min: 0, max: 32 }), (a, prefix) => {
       const meant = Cidr.lenient(`${a}/${prefix}`)!;
       expect(Cidr.parse(meant.toString()).toString()).toBe(meant.toString());
@@ -34,8 +34,8 @@ it('a network with its host bits cleared is canonical, and contains the address'
   );
 });
 
-it('two networks overlap, in either order, exactly when one contains the other', () => {
-  fc.assert(
+it('two networks overlap, in either order, exactly when one contains the other', async () => {
+  await fc.assert(
     fc.property(network, network, (a, b) => {
       expect(a.overlaps(b)).toBe(b.overlaps(a));
       expect(a.overlaps(b)).toBe(a.contains(b) || b.contains(a));
@@ -46,8 +46,8 @@ it('two networks overlap, in either order, exactly when one contains the other',
   );
 });
 
-it('the parts of a network cover it without gaps or overlaps', () => {
-  fc.assert(
+it('the parts of a network cover it without gaps or overlaps', async () => {
+  await fc.assert(
     fc.property(network, fc.integer({ min: 1, max: 8 }), (whole, more) => {
       fc.pre(whole.prefix + more <= 32);
       const parts = whole.split(whole.prefix + more);
@@ -63,8 +63,8 @@ it('the parts of a network cover it without gaps or overlaps', () => {
   );
 });
 
-it('any string is either a network, an address, or rejected', () => {
-  fc.assert(
+it('any string is either a network, an address, or rejected', async () => {
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       expect(Ipv4.isValid(text) && Cidr.isValid(text)).toBe(false);
       expect(Cidr.isValid(text)).toBe(Cidr.lenient(text)?.toString() === text);

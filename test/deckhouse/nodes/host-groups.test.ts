@@ -192,9 +192,9 @@ describe('random options', () => {
   };
   const front = (prod: MultiMasterCluster): Manifest => manifestOf(manifestsOf(prod), 'NodeGroup', 'front');
 
-  it('produce the same host group as a standalone group, wherever they are given', () => {
+  it('produce the same host group as a standalone group, wherever they are given', async () => {
     let accepted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(traits, (given) => {
         const alone = specOf(() => {
           const { chart } = program('1.76');

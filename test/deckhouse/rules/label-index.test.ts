@@ -29,9 +29,9 @@ const selectors: fc.Arbitrary<LabelSelector> = fc.record(
   { requiredKeys: [] },
 );
 
-test('the index finds the same as matching a selector against all objects', () => {
+test('the index finds the same as matching a selector against all objects', async () => {
   let some = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(labels, { maxLength: 12 }), selectors, (all, given) => {
       const objects = all.map((own) => ({ labels: own }));
       const expected = objects.filter((object) => selector.matches(given, object.labels));
