@@ -210,6 +210,8 @@ go_build() {
     echo 'module github.com/coreos/go-json' > "$go_json/go.mod"
     go mod edit -replace "github.com/coreos/go-json=$go_json"
   fi
+  # Go 1.27 words its JSON errors differently from the Go that the releases of Ignition and Butane are built with.
+  case $1 in ignition* | butane*) local -x GOEXPERIMENT=nojsonv2 ;; esac
   mkdir out
   # The linker drops the debug information, so the compiler need not write it.
   # shellcheck disable=SC2086 # the command can be several words
