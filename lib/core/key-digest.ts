@@ -8,5 +8,5 @@ import { digestOf } from './digest';
  * @throws Error if it is not a certificate in PEM form.
  */
 export function digestOfKey(certificate: string, digits: number): string {
-  return digestOf(new X509Certificate(certificate).publicKey.export({ type: 'spki', format: 'pem' }) as string, digits);
+  return digestOf(new X509Certificate(certificate).publicKey.export({ type: 'spki', format: 'pem' }), digits);
 }

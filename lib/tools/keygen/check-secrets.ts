@@ -111,7 +111,7 @@ function describeCertificate(pem: string): Pick<SecretFileReport, 'says' | 'faul
 function claimPublicKey(owners: Map<string, string>, pem: string, file: string): string | undefined {
   const certificate = parseCertificate(pem);
   if (certificate === undefined) return undefined;
-  const key = certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string;
+  const key = certificate.publicKey.export({ type: 'spki', format: 'pem' });
   const twin = owners.get(key);
   owners.set(key, twin ?? file);
   return twin;

@@ -94,7 +94,7 @@ function makePrivateFolder(folder: string): void {
 function stepsFor(newKey: () => KeyObject): readonly Step[] {
   const key = (): string => {
     const made = newKey();
-    return made.export({ type: made.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1', format: 'pem' }) as string;
+    return made.export({ type: made.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1', format: 'pem' });
   };
   const { publicKey, privateKey } = SERVICE_ACCOUNT;
   return [
@@ -112,7 +112,7 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
     { file: privateKey, make: key, owner: publicKey },
     {
       file: publicKey,
-      make: (read) => createPublicKey(read(privateKey)).export({ type: 'spki', format: 'pem' }) as string,
+      make: (read) => createPublicKey(read(privateKey)).export({ type: 'spki', format: 'pem' }),
     },
     { file: BOOTSTRAP_TOKEN, make: () => `${randomLetters(6)}.${randomLetters(16)}\n` },
   ];
