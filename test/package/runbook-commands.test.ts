@@ -68,6 +68,14 @@ describe('with one cluster', () => {
     expect(stderr).toContain('The program cannot run here');
   });
 
+  test('an emergency runbook starts from the last output if the program has another version of the library', () => {
+    replaceScript('prod/runbooks/replace-master', 30);
+    put('app.json', JSON.stringify({ library: '10.0.0', errors: [] }));
+    put('cdk8s.yaml', 'app: mkdir "$KVORUM_PLAN_FOLDER/1" && cp app.json "$KVORUM_PLAN_FOLDER/1"\n');
+    expect(kvorum('plan').stderr).toContain('the program uses kvorum 10.0.0');
+    expect(kvorum('run replace-master')).toMatchObject({ status: 30, stderr: expect.stringContaining('last output') });
+  });
+
   describe('and a lock of a newer release', () => {
     function putNewerLock(version: number, masters: number): void {
       const { clusters } = JSON.parse(readFileSync(at('kvorum.out/prod/shape.json'), 'utf8'));

@@ -123,6 +123,12 @@ describeConformance('kvorum destroy', { judges: ['kubeadm-1.34', 'kubectl', 'sop
     expect([members(), toy.ran()]).toEqual([NAMES, []]);
   });
 
+  test('stops at the lock of a newer release', async () => {
+    toy.write(LOCK, JSON.stringify({ ...JSON.parse(toy.read(LOCK)), writer: '10.0.0' }));
+    await expectRejected(destroy, 'kvorum 10.0.0', 'npm install');
+    expect(await destroy('--dry-run --allow-downgrade')).toMatchObject({ code: 0 });
+  });
+
   test('removes the cluster, but no backup, no original of a system file, and nothing behind a mount or a link', async () => {
     const kept = [
       'volume/data',
