@@ -144,7 +144,7 @@ describeConformance("the installer's disk setup", { judges: ['sfdisk', 'mkfs.xfs
   it('stops if the disk is missing, or another disk has its label', () => {
     const missing = disk({ device: BlockDevice.byId('kvorum-missing') });
     expect(onHost(missing, 'install')).toMatchObject(failure('kvorum-missing for /var/lib/data does not exist'));
-    const ownDev = `cp -a ${loop} /dev/null /dev/zero /var/log; mount -t tmpfs dev /dev; cp -a /var/log/* /dev`;
+    const ownDev = `cp -a ${loop} /dev/null /dev/zero /var/log; mount -t tmpfs dev /dev; cp -a /var/log/* /dev; ln -s /proc/self/fd /dev`;
     const taken = `${ownDev}; mkdir -p /dev/disk/by-partlabel; ln -s /dev/null /dev/disk/by-partlabel/kvorum-test`;
     expect(onHost(disk(), `${taken}; install`)).toMatchObject(failure('another disk has a partition labeled'));
   });
