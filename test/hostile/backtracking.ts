@@ -2,8 +2,10 @@
 import type { AST } from '@eslint-community/regexpp';
 import { RegExpParser } from '@eslint-community/regexpp';
 
-/** Goes on from a position, and says whether the rest has matched. */
-type Next = (at: number) => boolean;
+/** Whether the rest has matched, or the work that is left. Calling that work directly would exhaust the stack on a long text. */
+type Outcome = boolean | (() => Outcome);
+/** Goes on from a position. */
+type Next = (at: number) => Outcome;
 type SingleCharacter = AST.Character | AST.CharacterClass | AST.CharacterSet | AST.ExpressionCharacterClass;
 
 class TooManySteps extends Error {}
@@ -12,6 +14,8 @@ export class Backtracking {
   private readonly pattern: AST.Pattern;
   private readonly characters = new Map<AST.Node, (character: string) => boolean>();
   private readonly captures = new Map<AST.Node, string>();
+  /** The ways that are left to try, the next one last. */
+  private readonly choices: (() => Outcome)[] = [];
   private text = '';
   private stepsLeft = 0;
 
@@ -41,9 +45,10 @@ export class Backtracking {
     const { global, sticky } = this.expression;
     const found: string[] = [];
     this.text = text;
+    this.choices.length = 0;
     for (let start = 0; start <= text.length; start++) {
       let end = start;
-      const isMatch = this.either(this.pattern, start, 1, (at) => ((end = at), true));
+      const isMatch = this.run(() => this.either(this.pattern, start, 1, (at) => ((end = at), true)));
       if (isMatch) found.push(text.slice(start, end));
       if (isMatch ? !global : sticky) break;
       if (isMatch) start = Math.max(start, end - 1);
@@ -51,18 +56,35 @@ export class Backtracking {
     return found;
   }
 
+  private run(start: () => Outcome): boolean {
+    const { length } = this.choices;
+    let outcome: Outcome = start;
+    while (typeof outcome === 'function' || (!outcome && this.choices.length > length)) {
+      outcome = typeof outcome === 'function' ? outcome() : this.choices.pop()!;
+    }
+    this.choices.length = length;
+    return outcome;
+  }
+
+  /** Tries the second way if the first one fails. */
+  private choose(first: () => Outcome, second: () => Outcome): Outcome {
+    this.choices.push(second);
+    return first;
+  }
+
   /** @param way 1, or -1 inside a lookbehind. */
-  private either({ alternatives }: { alternatives: AST.Alternative[] }, at: number, way: number, next: Next): boolean {
-    return alternatives.some(({ elements }) => {
-      const from = (i: number, here: number): boolean =>
+  private either({ alternatives }: { alternatives: AST.Alternative[] }, at: number, way: number, next: Next): Outcome {
+    for (const { elements } of alternatives.toReversed()) {
+      const from = (i: number, here: number): Outcome =>
         i === elements.length
           ? next(here)
           : this.element(elements.at(way > 0 ? i : -1 - i)!, here, way, (after) => from(i + 1, after));
-      return from(0, at);
-    });
+      this.choices.push(() => from(0, at));
+    }
+    return this.choices.pop()!;
   }
 
-  private element(node: AST.Element, at: number, way: number, next: Next): boolean {
+  private element(node: AST.Element, at: number, way: number, next: Next): Outcome {
     this.step();
     switch (node.type) {
       case 'Group':
@@ -87,32 +109,37 @@ export class Backtracking {
     }
   }
 
-  private repeat(node: AST.Quantifier, count: number, at: number, way: number, next: Next): boolean {
-    const again = (): boolean =>
+  private repeat(node: AST.Quantifier, count: number, at: number, way: number, next: Next): Outcome {
+    const again = (): Outcome =>
       count < node.max &&
       this.element(node.element, at, way, (end) => {
         // A repeat that takes nothing ends the loop.
         return (end !== at || count < node.min) && this.repeat(node, count + 1, end, way, next);
       });
-    if (count < node.min) return again();
-    return node.greedy ? again() || next(at) : next(at) || again();
+    const stop = (): Outcome => next(at);
+    if (count < node.min) return again;
+    return node.greedy ? this.choose(again, stop) : this.choose(stop, again);
   }
 
-  /** The same as a loop, because long runs would exhaust the stack. */
-  private repeatCharacter({ element, min, max, greedy }: AST.Quantifier, at: number, way: number, next: Next): boolean {
-    let count = 0;
-    for (; ; count++) {
-      if (!greedy && count >= min && next(at + way * count)) return true;
+  /** The same for a single character, which takes one step for each repeat. */
+  private repeatCharacter({ element, min, max, greedy }: AST.Quantifier, at: number, way: number, next: Next): Outcome {
+    const takesMore = (count: number): boolean => {
       this.step();
-      if (count === max || !this.takes(element as SingleCharacter, at + way * count, way)) break;
-    }
-    for (; greedy && count >= min; count--) if (next(at + way * count)) return true;
-    return false;
+      return count < max && this.takes(element as SingleCharacter, at + way * count, way);
+    };
+    const stopAt = (count: number): Outcome =>
+      this.choose(
+        () => count >= min && next(at + way * count),
+        () => (greedy ? count > min && stopAt(count - 1) : takesMore(count) && stopAt(count + 1)),
+      );
+    let first = 0;
+    while (greedy && takesMore(first)) first++;
+    return stopAt(first);
   }
 
   private holds(node: AST.Assertion, at: number): boolean {
     if (node.kind === 'lookahead' || node.kind === 'lookbehind') {
-      return this.either(node, at, node.kind === 'lookahead' ? 1 : -1, () => true) !== node.negate;
+      return this.run(() => this.either(node, at, node.kind === 'lookahead' ? 1 : -1, () => true)) !== node.negate;
     }
     const [before, after] = [this.text.charAt(at - 1), this.text.charAt(at)];
     if (node.kind === 'word') return (/\w/.test(before) !== /\w/.test(after)) !== node.negate;

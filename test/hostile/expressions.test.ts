@@ -51,6 +51,11 @@ test('the engine that counts the steps finds the same matches as the real one', 
   expect(differences).toEqual([]);
 });
 
+test("the engine's depth does not grow with the text", () => {
+  const text = 'ab.'.repeat(50_000);
+  expect(new Backtracking(/^(?:[a-z]+\.)*$/).search(text)).toEqual([text]);
+});
+
 test.each([
   /^(?:\s|#.*|---|\.\.\.)*$/,
   /^(?:[a-z]+\.?)+$/,
