@@ -13,7 +13,7 @@ import { validateAppProps } from './app-props';
 import { APP } from './codes';
 import { sortErrors } from './error-order';
 import { rememberSynth } from './last-synth';
-import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT } from './planned-app';
+import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT, PLAN_WITHOUT_LOCK } from './planned-app';
 import { listObjectConstructs, plannedObjects, reportPlan } from './planned-synth';
 import type { SopsEncryption } from './sops-encryption';
 import { ConstructIndex } from './synth/construct-index';
@@ -233,6 +233,8 @@ export class ClusterApp extends App {
       host: this.#host,
       places: this.places,
       isCalledByCdktf: this.caller === 'cdktf',
+      // Neither a test nor the recovery of a lock writes files that GitOps reads.
+      asksBeforeMoves: !this.#isTesting && setting(PLAN_WITHOUT_LOCK) === undefined,
     };
   }
 

@@ -20,6 +20,7 @@ import type { EarlierRuns } from './earlier-runs';
 import { planModule } from './plan-module';
 import type { RecordedCluster } from './record';
 import { recordOf } from './record';
+import { findLeakedSecrets, watchSecretFile } from './secret-file-objects';
 
 /**
  * Writes a cluster's record, and compares it with the lock if there is one. A change that the cluster would reject is
@@ -55,6 +56,8 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
       ? { written: (manifest) => manifest, others: () => [], files: () => [] }
       : changes._revision();
   });
+  watchSecretFile(chart, deployed);
+  Findings.of(chart).addCheck(() => findLeakedSecrets(chart, deployed, changes.wanted));
   write('shape', () => serializeLock({ [folder]: changes.wanted }));
   draw(() => changes.wanted);
   write('plan', () => changes.toText(earlier.plan));

@@ -8,6 +8,7 @@ import { ErrorCollector } from '../core/errors/error-collector';
 import { Findings } from '../core/errors/findings';
 import { show, typeName } from '../core/errors/format';
 import { withProp } from '../core/errors/given-props';
+import { watchPlainSecrets } from '../core/secrets/plain-app-secrets';
 import type { SecretValue } from '../core/secrets/secret-value';
 import { withSecretTracking } from '../core/secrets/secret-value';
 import { Deckhouse } from '../deckhouse/deckhouse';
@@ -106,6 +107,7 @@ export class MultiMasterCluster extends Chart {
       }
       this.warnOfDefaults(given);
       watchPlainApp(this);
+      watchPlainSecrets(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
       if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);
       const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };

@@ -74,6 +74,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
       ),
     },
     contents: withoutFields({ ...objects.contents, ...stacks.contents }, fields),
+    ...(objects.secretObjects && { secretObjects: objects.secretObjects }),
     ...(network === undefined ? {} : { network }),
     unsent: unsentObjects(context, network, imported),
     ...(imported === undefined ? {} : { imported }),

@@ -10,6 +10,8 @@ import { formatKey, keyOfObject } from '../changes/lock/object-keys';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
 import { OutputFile } from '../core/output/output-file';
+import { secretValuesOf } from '../core/output/rendered';
+import { isPlain } from '../core/schema/type-guards';
 import { SecretValue } from '../core/secrets/secret-value';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -25,16 +27,20 @@ export interface Recorded {
   readonly contents: Record<string, Contents>;
 }
 
+type RecordedObjects = Recorded & Pick<ClusterRecord, 'secretObjects'>;
+
 /** At this point, objects contain placeholders instead of secrets. */
-export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): Recorded {
+export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): RecordedObjects {
   const recorded: Recorded = { objects: {}, contents: {} };
+  const secretObjects = new Set<string>();
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
   for (const { object, manifest } of writtenObjects(chart)) {
     const key = object === undefined ? keyOfObject(manifest) : recordedKey(object);
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
     add(recorded, key, manifest, known.has(key) ? undefined : read);
+    if (isPlain(manifest) && secretValuesOf(manifest) !== undefined) secretObjects.add(key);
   }
-  return recorded;
+  return { ...recorded, ...(secretObjects.size > 0 && { secretObjects: [...secretObjects].sort() }) };
 }
 
 /** The key of an object in the lock. A patch does not change it. */

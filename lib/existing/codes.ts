@@ -53,15 +53,6 @@ export const EXISTING = {
     fix: 'rotate the secret, and encrypt the file or use a secret store; with `Manifests`, write <secret:env:NAME>',
     source: 'kvorum',
   }),
-  unhiddenSecret: defineFinding('existing', {
-    code: 'KV9040',
-    level: 'warning',
-    title: 'a secret in plain text is written to an ordinary manifest',
-    explanation:
-      'By default, `Manifests` chooses the file of an object by a fixed rule, so that no update moves an object out of the file that is applied. That rule misses this secret.',
-    fix: 'replace the value with <secret:env:NAME>, or set strictSecrets: true; then apply the secret file, too',
-    source: 'kvorum',
-  }),
   oldApiVersion: defineFinding('existing', {
     code: 'KV9007',
     level: 'warning',

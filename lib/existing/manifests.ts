@@ -12,7 +12,9 @@ import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, copyProps, TEXT } from '../core/schema/props';
-import { flag, list, object, optional, text } from '../core/schema/schema';
+import { list, object, optional, text } from '../core/schema/schema';
+import { watchPlainSecrets } from '../core/secrets/plain-app-secrets';
+import { markNeverOrdinary } from '../core/secrets/secret-file-history';
 import { DECKHOUSE } from '../deckhouse/codes';
 import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
@@ -27,7 +29,7 @@ import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
 import { withoutRepeats } from './repeated-objects';
-import { withSecretValues } from './secrets/manifest-secrets';
+import { plainSecretWarnings, wasAlwaysSecret, withSecretValues } from './secrets/manifest-secrets';
 import { isFromPreview, secretsOfObject } from './secrets/object-secrets';
 import type { SourceObject } from './source-object';
 import type { FilePlace } from './source-text';
@@ -46,19 +48,11 @@ export interface ManifestsOptions {
    * @default - every object of a known kind is checked
    */
   readonly unchecked?: readonly string[];
-  /**
-   * Whether exactly the objects in which `kvorum check` finds a secret are written to the secret file. An object may
-   * then move between the two files when an update recognizes more secrets.
-   *
-   * @default false - a fixed rule decides, and a secret that it leaves in an ordinary manifest gets the warning KV9040
-   */
-  readonly strictSecrets?: boolean;
 }
 
 const OPTIONS = object<ManifestsOptions>({
   release: ANYTHING,
   unchecked: optional(list(text())),
-  strictSecrets: optional(flag()),
 });
 
 type PlatformClass = new (scope: Construct, id: string, props: never) => ApiObject;
@@ -110,6 +104,7 @@ export class Manifests extends Construct {
     const given = copyProps(pathOf(scope, id), options, OPTIONS);
     super(scope, id);
     this.objects = orRollback(this, () => this.addAll(new Inventory(files), given));
+    watchPlainSecrets(this);
   }
 
   /**
@@ -180,13 +175,13 @@ export class Manifests extends Construct {
     );
     const release = target && describingRelease(source, target);
     const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');
-    const { fields, warnings } = withSecretValues(source, options.strictSecrets === true);
-    const props = { ...fields, apiVersion: source.apiVersion, kind: source.kind };
+    const props = { ...withSecretValues(source), apiVersion: source.apiVersion, kind: source.kind };
     const made =
       release === undefined
         ? new ApiObject(this, id, props)
         : new CLASSES[source.kind]!(this, id, { ...props, release } as never);
-    report(made, warnings);
+    report(made, plainSecretWarnings(source));
+    if (wasAlwaysSecret(source)) markNeverOrdinary(made);
     return made;
   }
 }

@@ -65,9 +65,9 @@ export class SourceText {
 
   /** Adds the position and source line to a problem. A problem in an embedded file is shown in the outer file. */
   public finding({ type, details }: Diagnostic, span: Span): AuditFinding {
-    // These quote no value, and a word of a secret may also be one of theirs.
-    const isAboutSecret = type === EXISTING.plainSecret || type === EXISTING.unhiddenSecret;
-    return this.placed({ type, details: isAboutSecret ? details : this.withoutSecrets(details, span) }, span);
+    // It quotes no value, and a word of a secret may also be one of its words.
+    if (type === EXISTING.plainSecret) return this.placed({ type, details }, span);
+    return this.placed({ type, details: this.withoutSecrets(details, span) }, span);
   }
 
   private placed({ type, details }: Diagnostic, span: Span): AuditFinding {

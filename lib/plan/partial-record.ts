@@ -83,6 +83,8 @@ class PartialRecord {
       held: this.held(),
       objects,
       contents: this.contents(),
+      secretObjects: this.takenList(before.secretObjects, after.secretObjects),
+      leaked: this.takenList(before.leaked, after.leaked),
       network: this.network(),
       unsent: after.unsent,
       imported: after.imported,
@@ -111,6 +113,13 @@ class PartialRecord {
     }
     // The fields of a machine describe its hardware, and its digest describes its config.
     return this.left(key).every(({ property }) => kind === MACHINE && property !== undefined);
+  }
+
+  /** Merges two lists of objects or of their fields. Undefined if the result is empty. */
+  private takenList(from: readonly string[] = [], to: readonly string[] = []): readonly string[] | undefined {
+    const isTaken = (key: string): boolean => this.isObjectTaken(splitFieldKey(key)[0]!);
+    const keys = [...from.filter((key) => !isTaken(key)), ...to.filter(isTaken)];
+    return keys.length === 0 ? undefined : keys.sort();
   }
 
   private isFieldTaken(key: string): boolean {

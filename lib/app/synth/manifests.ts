@@ -119,6 +119,17 @@ function isSecretsChart(chart: Chart): boolean {
   return chart.node.id.endsWith(SECRETS_SUFFIX);
 }
 
+/**
+ * Whether the objects of a chart keep their file when they become secret.
+ *
+ * @param hasSecrets Whether the chart has secrets without them.
+ */
+export function keepsFileName(chart: Chart, { type, encryptionSecret }: ManifestLayout, hasSecrets: boolean): boolean {
+  return (
+    type === YamlOutputType.FILE_PER_CHART && isSecretsChart(chart) && (hasSecrets || encryptionSecret === undefined)
+  );
+}
+
 /** The sibling chart that holds a chart's secrets. */
 function secretsChartOf(chart: Chart): IConstruct | undefined {
   const { scope, root, id } = chart.node;

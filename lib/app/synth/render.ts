@@ -3,9 +3,11 @@ import type { ApiObject, Chart } from 'cdk8s';
 import { KvorumError, SecretValue } from '../../core';
 import { CORE } from '../../core/errors/codes';
 import { reasonOf, typeName } from '../../core/errors/format';
+import { hasStockRendering } from '../../core/output/rendered';
 import { isPlain } from '../../core/schema/check-schema';
 import { lostPart } from '../../core/schema/lost-text';
 import { hasTerraformToken, isTerraformNumber } from '../../core/schema/terraform-token';
+import type { PlainSecrets } from '../../core/secrets/plain-secrets';
 import { APP } from '../codes';
 import type { Markers, ValueResolver } from './value-resolver';
 import { hasPlaceholder, hasReservedChar } from './value-resolver';
@@ -20,6 +22,13 @@ export interface RenderedDocument {
   readonly manifest: unknown;
   /** The secrets that it holds. */
   readonly secrets: readonly SecretValue[];
+  /** The values that look like secrets, but that the program gave in plain text. Undefined if there are none. */
+  readonly plain?: PlainSecrets;
+}
+
+/** A secret that is written as a number. */
+export class HiddenNumber {
+  public constructor(public readonly secret: SecretValue) {}
 }
 
 /** Renders each object of a synth once, and collects their errors. */
@@ -156,20 +165,8 @@ export class Renderer {
   }
 }
 
-/** Whether a chart uses the standard `toJson`, from any copy of cdk8s. */
-function hasStockRendering(chart: Chart): boolean {
-  for (let at: object | null = chart; at !== null; at = Object.getPrototypeOf(at) as object | null) {
-    if (!Object.hasOwn(at, 'toJson')) continue;
-    const type = at.constructor as unknown as Record<symbol, { readonly fqn?: string } | undefined>;
-    return Object.hasOwn(at, 'constructor') && Object.hasOwn(type, JSII) && type[JSII]?.fqn === 'cdk8s.Chart';
-  }
-  return false;
-}
-
-const JSII = Symbol.for('jsii.rtti');
-
 /** These fields appear in listings and logs of every cluster. */
-const PUBLIC_FIELDS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
+export const PUBLIC_FIELDS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
  * Copies a document, replacing every marked secret.
@@ -179,6 +176,10 @@ const PUBLIC_FIELDS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metad
 export function withSecrets(json: unknown, markers: Markers, reveal: (secret: SecretValue) => string): unknown {
   if (typeof json === 'string') return markers.isIn(json) ? markers.replace(json, reveal) : json;
   if (SecretValue.isSecretValue(json)) return reveal(json);
+  if (json instanceof HiddenNumber) {
+    const text = reveal(json.secret);
+    return hasPlaceholder(text) ? text : Number(text);
+  }
   if (Array.isArray(json)) return json.map((item) => withSecrets(item, markers, reveal));
   if (!isPlain(json)) return json;
   return Object.fromEntries(Object.entries(json).map(([key, value]) => [key, withSecrets(value, markers, reveal)]));

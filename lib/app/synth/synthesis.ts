@@ -7,12 +7,14 @@ import { whileCollecting } from '../../core/errors/findings';
 import { reasonOf } from '../../core/errors/format';
 import { withProp } from '../../core/errors/given-props';
 import { renderingOrder, whileRendered } from '../../core/output/rendered';
+import { objectName } from '../../core/secrets/plain-secrets';
 import { APP } from '../codes';
 import { reportFile } from '../report';
 import type { OutputPlaces } from '../writer/output';
 import { ConstructIndex } from './construct-index';
 import { Dependencies } from './dependencies';
 import { findDuplicateObjects, validatePath } from './duplicates';
+import { hidePlainSecrets } from './hidden-secrets';
 import type { RenderedChart } from './manifests';
 import { layOut } from './manifests';
 import { SynthOrder } from './order';
@@ -26,6 +28,7 @@ import type { StepPhase } from './step-phases';
 import { stepPhases } from './step-phases';
 import { renderStacks } from './terraform';
 import type { TerraformHost } from './terraform-host';
+import { validatePlainSecrets } from './validate-plain-secrets';
 import type { ValueResolver } from './value-resolver';
 import { Markers } from './value-resolver';
 
@@ -40,6 +43,8 @@ export interface SynthesisOptions {
   readonly places: OutputPlaces;
   /** Whether cdktf started the synth: it reads a manifest afterwards, even without stacks. */
   readonly isCalledByCdktf: boolean;
+  /** Whether an object may move to a secret file only with an acknowledgement. */
+  readonly asksBeforeMoves: boolean;
 }
 
 /** The result of a synth, before anything is written. */
@@ -75,10 +80,10 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
 
   const markers = new Markers();
   const renderer = new Renderer(options.resolver, markers);
-  const { documents, charts: made, overridden } = renderAll(tree, order, chartNumbers, renderer);
+  const { documents, charts: made, overridden } = renderAll(tree, order, chartNumbers, renderer, markers);
 
   return whileRendered(new Map<ApiObject | Chart, unknown>([...manifestsOf(tree, documents), ...overridden]), () => {
-    const revisions = made.map(applyRevision);
+    const revisions = made.map((chart) => applyRevision(chart, markers));
     const charts = revisions.map(({ rendered }) => rendered);
     const { type, extension, encryptionSecret } = options;
     const layout = { type, extension, encryptionSecret, numbered: dependencies.betweenCharts };
@@ -90,14 +95,23 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
       ...revisions.flatMap((revision) => revision.files),
     ];
     if (options.recordConstructMetadata) pending.push(constructMetadata(charts));
-    const extra = [...earlier, ...stacks.findings, ...findDuplicateObjects(app, [...documents.values()])];
+    const plain = validatePlainSecrets(made, layout, options.asksBeforeMoves);
+    const duplicates = findDuplicateObjects(app, [...documents.values()]);
+    const extra = [...earlier, ...stacks.findings, ...plain.findings, ...duplicates];
     const collected = collectFindings(app, extra, tree.constructs);
     const findings = { ...collected, warnings: [...collected.warnings].sort(byPathAndCode) };
     const plan = planPhases(tree, dependencies, chartNumbers, pending);
     const steps = stepPhases(app);
     pending.push(reportFile({ pending: [...pending], findings, phases: plan.phases, steps }));
 
-    const errors = [...stacks.errors, ...orderProblems, ...renderer.errors, ...findings.errors, ...files.errors];
+    const errors = [
+      ...stacks.errors,
+      ...orderProblems,
+      ...renderer.errors,
+      ...plain.errors,
+      ...findings.errors,
+      ...files.errors,
+    ];
     // The app's own files come first, so that a clash is reported at the construct that uses one of their paths.
     const ownFirst = [...pending].sort((a, b) => Number(a.sources.length > 0) - Number(b.sources.length > 0));
     for (const error of [...plan.problems, ...validatePath(ownFirst, options.places)]) errors.push(error);
@@ -138,6 +152,7 @@ function renderAll(
   order: SynthOrder,
   charts: readonly number[],
   renderer: Renderer,
+  markers: Markers,
 ): RenderedTree {
   return renderer.run(() => {
     const made = new Map<ApiObject, RenderedDocument | undefined>();
@@ -152,13 +167,14 @@ function renderAll(
     const documents = new Map<ApiObject, RenderedDocument>();
     for (const object of tree.objects()) {
       const document = made.get(object);
-      if (document !== undefined) documents.set(object, document);
+      if (document !== undefined) documents.set(object, hidePlainSecrets(document, object, markers));
     }
     const overridden = new Map<Chart, readonly unknown[]>();
     const rendered = charts.map((number): RenderedChart => {
       const chart = tree.at(number) as Chart;
       const own = order.objects(number).map((i) => documents.get(tree.objectAt(i)));
-      const custom = renderer.chart(chart);
+      const ofChart = renderer.chart(chart);
+      const custom = ofChart && hideSecretsOfChart(chart, ofChart, own, markers);
       if (custom !== undefined)
         overridden.set(
           chart,
@@ -168,6 +184,17 @@ function renderAll(
     });
     return { documents, charts: rendered, overridden };
   });
+}
+
+/** A document that has the name of one of the chart's objects gets the schema and the acknowledgements of that object. */
+function hideSecretsOfChart(
+  chart: Chart,
+  documents: readonly RenderedDocument[],
+  own: readonly (RenderedDocument | undefined)[],
+  markers: Markers,
+): readonly RenderedDocument[] {
+  const objects = new Map(own.map((document) => [objectName(document?.manifest), document?.object]));
+  return documents.map((one) => hidePlainSecrets(one, objects.get(objectName(one.manifest)) ?? chart, markers));
 }
 
 /** The manifest of each object as rules see it; undefined for those that cannot be rendered. */

@@ -1,5 +1,4 @@
 import type { ManifestRevision, RevisionFile } from '../../core/output/written-manifests';
-import { serializeDocument } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/type-guards';
 import type { Change } from '../change';
 import type { Comparison } from '../compare/platform-rules';
@@ -69,7 +68,7 @@ function revisionFiles(
   const inOrder = [...newForms].sort(([a], [b]) => rank(a) - rank(b));
   return inOrder.map(([identity, manifest], i) => {
     const name = `${String(i + 1).padStart(2, '0')}-${identity.replace('/', '-')}.yaml`;
-    return { path: `${folder}/runbooks/${held.get(identity)!.runbook}/${name}`, text: serializeDocument(manifest) };
+    return { path: `${folder}/runbooks/${held.get(identity)!.runbook}/${name}`, manifest };
   });
 }
 

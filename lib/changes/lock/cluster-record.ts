@@ -145,6 +145,20 @@ export interface ClusterRecord {
    */
   readonly contents?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   /**
+   * The objects that are in a secret file because they have a secret in plain text. Any other object of the record moves
+   * there only with an acknowledgement.
+   *
+   * @default - none
+   */
+  readonly secretObjects?: readonly string[];
+  /**
+   * Where an earlier release recorded a secret in plain text, by object and property. The values are removed, and the
+   * synth advises to rotate them until their objects are recorded again.
+   *
+   * @default - nowhere
+   */
+  readonly leaked?: readonly string[];
+  /**
    * The objects of the Pod network, each with digests of its contents. A manifest in the hosts' image is `file/PATH`.
    * They are separate from `objects`, because GitOps does not deliver them.
    *
@@ -263,6 +277,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   held: required(map(map(json()))),
   objects: required(map(text(DIGEST))),
   contents: optional(map(map(json()))),
+  secretObjects: optional(list(text())),
+  leaked: optional(list(text())),
   network: optional(map(map(json()))),
   unsent: optional(list(text())),
   imported: optional(list(text())),

@@ -142,6 +142,42 @@ export const CORE = {
     fix: 'name the environment variable (letters, digits, underscore) or the path of the file',
     source: 'kvorum',
   }),
+  plainSecret: defineFinding('core', {
+    code: 'KV1110',
+    level: 'error',
+    title: 'a value looks like a secret, and no secret file can hide it',
+    explanation:
+      'kvorum recognizes a secret by its field, its name or its form, and writes the object to a secret file. A ' +
+      'plain cdk8s.App has no such file, and metadata and node objects are public. A false alarm is acknowledged ' +
+      'by its object and field, so that the next secret is still found. The value then is an ordinary one, in the ' +
+      'manifests and in the lock.',
+    fix: 'move the value to a Secret, and use ClusterApp; or acknowledge the false alarm, as the message shows',
+    source: 'kvorum',
+    _hasSubjects: true,
+  }),
+  movesToSecretFile: defineFinding('core', {
+    code: 'KV1111',
+    level: 'error',
+    advice: true,
+    title: 'an object would move from an ordinary manifest to a secret file',
+    explanation:
+      'Git ignores secret files, so a GitOps controller would prune the object. The synth does not ask if the lock ' +
+      'shows that the object is new, or in a secret file already; nor if you pass the secret as a SecretValue. Once ' +
+      'the lock has recorded the move, delete the acknowledgement.',
+    fix: 'make sure that the secret file is applied, and acknowledge the move; or acknowledge KV1110 for a false alarm',
+    source: 'kvorum',
+    _hasSubjects: true,
+  }),
+  leakedSecret: defineFinding('core', {
+    code: 'KV1112',
+    level: 'warning',
+    title: 'an earlier release wrote a secret to the lock',
+    explanation:
+      'The secret is removed when the lock is next written. The history of the repository keeps it, and so do ' +
+      'manifests that were committed.',
+    fix: 'rotate the secret, because the history of the repository keeps it; `kvorum apply` or `kvorum accept` removes it from the lock',
+    source: 'kvorum',
+  }),
 
   unknownField: defineFinding('core', {
     code: 'KV1201',

@@ -80,3 +80,35 @@ export function whileRendered<T>(manifests: Rendered, action: () => T): T {
     held = before;
   }
 }
+
+/** Whether a chart uses the standard `toJson`, from any copy of cdk8s. */
+export function hasStockRendering(chart: Chart): boolean {
+  for (let at: object | null = chart; at !== null; at = Object.getPrototypeOf(at) as object | null) {
+    if (!Object.hasOwn(at, 'toJson')) continue;
+    const type = at.constructor as unknown as Record<symbol, { readonly fqn?: string } | undefined>;
+    return Object.hasOwn(at, 'constructor') && Object.hasOwn(type, JSII) && type[JSII]?.fqn === 'cdk8s.Chart';
+  }
+  return false;
+}
+
+const JSII = Symbol.for('jsii.rtti');
+
+const secretValues = new WeakMap<object, unknown>();
+
+/**
+ * Remembers the form of a rendered manifest that has `SecretValue`s instead of placeholders.
+ *
+ * @internal
+ */
+export function keepSecretValues(manifest: object, withValues: unknown): void {
+  secretValues.set(manifest, withValues);
+}
+
+/**
+ * A rendered manifest with `SecretValue`s instead of placeholders. Undefined unless the synth found a secret in plain text.
+ *
+ * @internal
+ */
+export function secretValuesOf(manifest: object): unknown {
+  return secretValues.get(manifest);
+}

@@ -4,8 +4,8 @@ import type { Chart } from 'cdk8s';
 export interface RevisionFile {
   /** Its path below the output folder for files. */
   readonly path: string;
-  /** Its text. */
-  readonly text: string;
+  /** The object in it. */
+  readonly manifest: unknown;
 }
 
 /** Manifests that are written in place of some objects of a chart. */
@@ -25,8 +25,8 @@ export interface ManifestRevision {
 const revisions = new WeakMap<Chart, () => ManifestRevision>();
 
 /**
- * Makes ClusterApp write revised manifests for a chart. Rules and checks still see what the program produces. Objects
- * with secrets are written unchanged.
+ * Makes ClusterApp write revised manifests for a chart. Rules and checks still see what the program produces. Secrets
+ * are opaque values in these manifests.
  *
  * @param revise Called once per synth, after every object is rendered.
  * @internal

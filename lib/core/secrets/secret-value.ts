@@ -24,6 +24,9 @@ export type SecretStep = (value: string) => string | { readonly expected: string
  */
 export type ReadSecrets = Map<SecretValue, string>;
 
+/** The placeholder of a secret that is in the program itself. */
+export const PLAIN_PLACEHOLDER = '<secret:plain-text>';
+
 const SECRET_VALUE = Symbol.for('kvorum/SecretValue');
 
 /**
@@ -222,6 +225,16 @@ export class SecretValue {
       return value;
     };
     return new SecretValue(this.source, read, this.steps, this.#renderPlaceholder, this);
+  }
+
+  /**
+   * The same secret with another placeholder, such as a script in which only a password is replaced.
+   *
+   * @internal
+   */
+  public _shownAs(placeholder: string): SecretValue {
+    const read = (known?: ReadSecrets): string => this._resolve(known);
+    return new SecretValue(this.source, read, this.steps, () => placeholder, this);
   }
 
   /** The secret, encoded in base64 once. */

@@ -1,4 +1,4 @@
-// The one definition of a secret in an object, for `check`, `import`, `Manifests`, `diff` and `plan`.
+// The one definition of a secret in an object, for the synth, `check`, `import`, `diff` and `plan`.
 import { findClosest } from '../errors/format';
 import type { Fields } from '../schema/fields-at';
 import { stringAt } from '../schema/fields-at';

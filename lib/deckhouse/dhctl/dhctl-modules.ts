@@ -1,12 +1,13 @@
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { renderedManifest } from '../../core/output/rendered';
+import { renderedManifest, secretValuesOf } from '../../core/output/rendered';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { constructsBeside } from '../cluster-scope';
 import { PlatformObject } from '../resources/platform-object';
 import type { WrittenDocument } from './written-document';
+import { toDocument } from './written-document';
 
 /** Built-in modules that an installation may need to finish. The bundle Minimal enables almost none of them. */
 const ESSENTIAL =
@@ -64,11 +65,16 @@ function moduleOf(object: ApiObject): Module | undefined {
   const isRequired = ESSENTIAL.test(name) || spec.enabled === false;
   const isEarly = EARLY.includes(name) && updatePolicy === undefined && source === undefined;
   if (!isRequired && !isEarly) return undefined;
-  const document = documentOf(object, { ...manifest, spec });
+  const document = documentOf(object, { ...manifest, spec }, secretValuesOf(manifest));
   return document && { isRequired, dependencies: dependenciesOf(object), document };
 }
 
-function documentOf(object: ApiObject, manifest: Readonly<Record<string, unknown>>): WrittenDocument | undefined {
+function documentOf(
+  object: ApiObject,
+  manifest: Readonly<Record<string, unknown>>,
+  withValues: unknown,
+): WrittenDocument | undefined {
+  if (withValues !== undefined) return toDocument(manifest, withValues);
   if (PlatformObject.isPlatformObject(object)) return object._written(manifest);
   // An object from another library is skipped if it has secrets, because their source is unknown.
   return hasPlaceholder(JSON.stringify(manifest)) ? undefined : { secrets: [], render: () => manifest };

@@ -11,6 +11,8 @@ import { renderedManifest } from '../../core/output/rendered';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { listGuardedFields } from '../../core/schema/guarded-fields';
 import { copyProps } from '../../core/schema/props';
+import type { ObjectSchema } from '../../core/schema/schema';
+import { watchPlainSecrets } from '../../core/secrets/plain-app-secrets';
 import { collectSecrets, replaceSecrets, wrapSecrets } from '../../core/secrets/secret-fields';
 import { DECKHOUSE } from '../codes';
 import type { WrittenDocument } from '../dhctl/written-document';
@@ -84,6 +86,16 @@ export abstract class PlatformObject extends ApiObject {
     // A chart's namespace is set on every object, and the API server rejects it on cluster-scoped kinds.
     if (chart.namespace !== undefined) this.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
     watchTree(this);
+    watchPlainSecrets(this);
+  }
+
+  /**
+   * The schema that locates its secrets.
+   *
+   * @internal
+   */
+  public get _secretSchema(): ObjectSchema {
+    return secretSchema(this.table, this.name);
   }
 
   /**
@@ -117,7 +129,7 @@ export abstract class PlatformObject extends ApiObject {
     try {
       return super.toJson();
     } catch (e) {
-      const [secret] = collectSecrets(secretSchema(this.table, this.name), this.#given);
+      const [secret] = collectSecrets(this._secretSchema, this.#given);
       if (secret !== undefined && String(e).includes(CORE.secretNeedsClusterApp.code)) secret.resolve();
       throw e;
     }
@@ -130,7 +142,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _document(): FieldValues {
-    const shape = secretSchema(this.table, this.name);
+    const shape = this._secretSchema;
     try {
       return renderedManifest(this) as FieldValues;
     } catch (e) {
@@ -145,7 +157,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _guardedFields(): readonly GuardedField[] {
-    return listGuardedFields(secretSchema(this.table, this.name), this._document());
+    return listGuardedFields(this._secretSchema, this._document());
   }
 
   /**

@@ -1,50 +1,46 @@
 import { Lazy } from 'cdk8s';
 
-import { pathText } from '../../audit/policy-place';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem } from '../../core/errors/diagnostic';
 import type { Fields } from '../../core/schema/fields-at';
-import { SecretValue } from '../../core/secrets/secret-value';
-import type { Leaf } from '../../core/secrets/secrets-in-object';
-import { EXISTING } from '../codes';
+import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { ObjectPlace, SourceObject } from '../source-object';
-import { isExemptByDefault, isSecretByDefault } from './default-secret-fields';
-import { mapObjectLeaves, plainSecretWarning } from './object-secrets';
-import { referenceTo, variableName, variablesIn, withReferences } from './secret-text';
+import type { ObjectSecret } from './object-secrets';
+import { mapSecrets, plainSecretWarning, secretsOfObject } from './object-secrets';
+import { referenceTo, variableName, withReferences } from './secret-text';
 
 /**
- * The fields of an object with its secrets as `SecretValue`s, and a warning for each secret in plain text.
- *
- * @param isStrict The option `strictSecrets` of `Manifests`.
+ * The fields of an object, with `SecretValue`s for its references and for the secret fields of its schema. The synth finds
+ * all other secrets, as in every object.
  */
-export function withSecretValues(
-  source: SourceObject,
-  isStrict: boolean,
-): { readonly fields: Fields; readonly warnings: readonly Diagnostic<ObjectPlace>[] } {
-  const warnings: Diagnostic<ObjectPlace>[] = [];
-  const fields = mapObjectLeaves(source, (leaf, secret) => {
-    const isHidden = isStrict
-      ? secret !== undefined
-      : !isExemptByDefault(source) && (variablesIn(String(leaf.value)).length > 0 || isSecretByDefault(source, leaf));
-    if (secret !== undefined && secret.plain.length > 0) warnings.push(warningAbout(source, leaf, isHidden));
-    return isHidden ? secretValueOf(leaf) : leaf.value;
+export function withSecretValues(source: SourceObject): Fields {
+  return mapSecrets(source, ({ text, isDeclared }) => {
+    if (!isDeclared && !hasPlaceholder(text)) return text;
+    const value = withReferences(text);
+    const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
+    // An ordinary string field accepts a lazy value, but not a secret.
+    return isDeclared ? secret : Lazy.any({ produce: () => secret });
   });
-  return { fields, warnings };
 }
 
-function secretValueOf({ value: given, shape }: Leaf): unknown {
-  const value = withReferences(String(given));
-  const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
-  // An ordinary string field accepts a lazy value, but not a secret.
-  return shape?.type === 'secret' ? secret : Lazy.any({ produce: () => secret });
+/** A warning for each secret that the file has in plain text. */
+export function plainSecretWarnings(source: SourceObject): readonly Diagnostic<ObjectPlace>[] {
+  return plainSecrets(source).map(({ property, key }) => {
+    const reference = referenceTo(variableName(source.kind, source.name, key));
+    const fix = `rotate it, and keep it out of Git: write ${reference} and let Manifests fill it in`;
+    return plainSecretWarning(source, property, fix);
+  });
 }
 
-function warningAbout(source: SourceObject, { path, key }: Leaf, isHidden: boolean): Diagnostic<ObjectPlace> {
-  const property = pathText(path);
-  const reference = referenceTo(variableName(source.kind, source.name, key));
-  const advice = `rotate it, and keep it out of Git: write ${reference} and let Manifests fill it in`;
-  if (isHidden) return plainSecretWarning(source, property, advice);
-  const message = `${source.identity} holds a secret in plain text that the output does not hide`;
-  const fix = `${advice}, or set strictSecrets: true. Both move the object to the secret file`;
-  return source.placed(problem(EXISTING.unhiddenSecret, property, message, { fix }));
+/** Whether `Manifests` of every release has written the object to the secret file, so that it cannot be moving there. */
+export function wasAlwaysSecret(source: SourceObject): boolean {
+  return plainSecrets(source).some(
+    ({ key, text, property, isNumber }) =>
+      (source.kind === 'Secret' && /^(?:data|stringData)\./.test(property)) ||
+      (!isNumber && /^(?!--).*(?:passw(?:or)?d|token)$/i.test(key)) ||
+      /-----END [A-Z ]{0,20}PRIVATE KEY-----|:\/\/[\w.-]{0,200}:\w[^\s/@]{0,500}@/.test(text),
+  );
+}
+
+function plainSecrets(source: SourceObject): readonly ObjectSecret[] {
+  return secretsOfObject(source).filter(({ plain }) => plain.length > 0);
 }

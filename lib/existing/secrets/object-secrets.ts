@@ -36,7 +36,7 @@ export interface ObjectSecret {
  *
  * @param replace Gets the secret of the leaf, if it has one.
  */
-export function mapObjectLeaves(object: SourceObject, replace: (leaf: Leaf, secret?: ObjectSecret) => unknown): Fields {
+function mapObjectLeaves(object: SourceObject, replace: (leaf: Leaf, secret?: ObjectSecret) => unknown): Fields {
   const schema = schemaOf(object);
   // Deckhouse keeps its configurations in Secrets.
   const isFromSecret = object.file.outer !== undefined && object.group === 'deckhouse.io';

@@ -56,10 +56,15 @@ export function addOtherObjects(draft: Draft): void {
       draft.notes.push(`${object.identity} is passed on unchecked: ${why}.`);
     }
   }
-  const manifests = staticCall('Manifests', 'fromFiles', SCOPE, 'Manifests', [Expression.path('manifests')], {
-    strictSecrets: true,
-    ...(unchecked.length > 0 && { unchecked }),
-  });
+  const options = unchecked.length > 0 ? [{ unchecked }] : [];
+  const manifests = staticCall(
+    'Manifests',
+    'fromFiles',
+    SCOPE,
+    'Manifests',
+    [Expression.path('manifests')],
+    ...options,
+  );
   draft.paragraphs.push(
     {
       comment: 'These are in the cluster, but not in this program.',

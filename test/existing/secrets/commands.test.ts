@@ -1,8 +1,8 @@
 /** What `check`, `import` and `Manifests` take for a secret, and what they do with it. */
 import { join } from 'node:path';
 
-import { App, Chart } from 'cdk8s';
-import { dump, load } from 'js-yaml';
+import { Chart } from 'cdk8s';
+import { dump } from 'js-yaml';
 
 import { ClusterApp } from '../../../lib';
 import { Manifests } from '../../../lib/existing';
@@ -154,28 +154,21 @@ describe('import', () => {
 });
 
 describe('Manifests', () => {
-  const LATER = widget('a', { 'client-secret': 'hunter22' });
-
   it.each([
-    [LATER, false, false, ['KV9040']],
-    [LATER, true, true, ['KV9006']],
-    [PUBLIC[0]!, false, true, []],
-    [PUBLIC[0]!, true, false, []],
-  ])('moves an object to another file only with strictSecrets (%#)', (object, strictSecrets, isInSecretFile, codes) => {
-    const app = ClusterApp.forTesting();
-    Manifests.fromYaml(new Chart(app, 'old'), 'all', stream(object), { strictSecrets });
-    const files = app.render();
-    expect(files.find(({ text }) => text.includes('namespace: shop'))?.secret).toBe(isInSecretFile);
-    const { warnings } = JSON.parse(files.find(({ kind }) => kind === 'report')!.text);
-    expect(warnings.map(({ code }: any) => code)).toEqual(codes);
-    expect(JSON.stringify(warnings)).not.toContain('hunter');
-  });
-
-  it('still writes such an object in a plain App', () => {
-    const app = new App({ outdir: folder() });
-    Manifests.fromYaml(new Chart(app, 'old'), 'all', stream(LATER));
-    expect(load(app.synthYaml())).toEqual(LATER);
-  });
+    [widget('a', { 'client-secret': 'hunter22' }), true, ['KV9006']],
+    [PUBLIC[0]!, false, []],
+  ])(
+    'writes an object to the secret file if `kvorum check` finds a secret in it (%#)',
+    (object, isInSecretFile, codes) => {
+      const app = ClusterApp.forTesting();
+      Manifests.fromYaml(new Chart(app, 'old'), 'all', stream(object));
+      const files = app.render();
+      expect(files.find(({ text }) => text.includes('namespace: shop'))?.secret).toBe(isInSecretFile);
+      const { warnings } = JSON.parse(files.find(({ kind }) => kind === 'report')!.text);
+      expect(warnings.map(({ code }: any) => code)).toEqual(codes);
+      expect(JSON.stringify(warnings)).not.toContain('hunter');
+    },
+  );
 });
 
 it.each([

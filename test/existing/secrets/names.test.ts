@@ -40,25 +40,25 @@ it.each<[object, readonly string[]]>([
 });
 
 describe('Manifests', () => {
-  it.each([true, false])('passes on the name of a Secret in an annotation, with strictSecrets: %s', (strictSecrets) => {
+  it('passes on the name of a Secret in an annotation', () => {
     const app = ClusterApp.forTesting();
-    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(annotated('clientSecret', 'client-tls')), { strictSecrets });
+    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(annotated('clientSecret', 'client-tls')));
     expect(app.synthYaml()).toContain('client-tls');
   });
 
-  it('with strictSecrets hides a password in an argument', () => {
+  it('hides a password in an argument', () => {
     const app = ClusterApp.forTesting();
-    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(REDIS), { strictSecrets: true });
+    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(REDIS));
     expect(collectFindings(app).warnings.map(({ type }) => type.code)).toEqual(['KV9006']);
     expect(app.synthYaml()).not.toContain('hunter22');
   });
 
   it.each([
-    ['in a plain App', () => Testing.app(), REDIS, 'KV1104'],
-    ['in an annotation', () => ClusterApp.forTesting(), annotated('peerpass', 'hunter22'), 'KV1105'],
-  ])('with strictSecrets rejects a secret that cannot be hidden %s', (_, newApp, object, code) => {
+    ['in a plain App', () => Testing.app(), REDIS],
+    ['in an annotation', () => ClusterApp.forTesting(), annotated('peerpass', 'hunter22')],
+  ])('rejects a secret that cannot be hidden %s', (_, newApp, object) => {
     const app = newApp();
-    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(object), { strictSecrets: true });
-    expect(() => app.synthYaml()).toThrow(code);
+    Manifests.fromYaml(new Chart(app, 'a'), 'a', stream(object));
+    expect(() => app.synthYaml()).toThrow('KV1110');
   });
 });

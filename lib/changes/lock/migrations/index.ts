@@ -14,8 +14,14 @@ import { migrateFrom030 } from './from-0.3.0';
 import { migrateFrom040 } from './from-0.4.0';
 import type { RecordOfVersion2 } from './from-0.5.0';
 import { migrateFrom050 } from './from-0.5.0';
+import { removeLeakedSecrets } from './leaked-secrets';
 
-const { unknown: _unknown, ...sharedFields } = (CLUSTER_RECORD as ObjectSchema).fields;
+const {
+  unknown: _unknown,
+  secretObjects: _secretObjects,
+  leaked: _leaked,
+  ...sharedFields
+} = (CLUSTER_RECORD as ObjectSchema).fields;
 
 /** The schema of a record in a lock of version 1 or 2. */
 export const EARLIER_RECORD: Schema<RecordOfVersion2> = {
@@ -23,9 +29,16 @@ export const EARLIER_RECORD: Schema<RecordOfVersion2> = {
   fields: { ...sharedFields, exactMachines: optional(flag()) },
 };
 
-const MIGRATIONS = [migrateFrom010, migrateFrom020, migrateFrom030, migrateFrom040, migrateFrom050];
+const MIGRATIONS = [
+  migrateFrom010,
+  migrateFrom020,
+  migrateFrom030,
+  migrateFrom040,
+  migrateFrom050,
+  removeLeakedSecrets,
+];
 
-/** Converts a record of version 1 or 2. It loses nothing, and lists what it cannot know as unknown. */
+/** Converts a record of version 1 or 2. It loses nothing but secrets, and lists what it cannot know as unknown. */
 export function migrateRecord(record: RecordOfVersion2): ClusterRecord {
   return MIGRATIONS.reduce((migrated, migrate) => migrate(migrated), record);
 }

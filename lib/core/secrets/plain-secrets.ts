@@ -1,0 +1,109 @@
+import type { IConstruct } from 'constructs';
+
+import { CORE } from '../errors/codes';
+import { KvorumError } from '../errors/error';
+import type { Finding } from '../errors/finding';
+import { qualifiedCode } from '../errors/finding';
+import { isSubjectAcknowledged } from '../errors/findings';
+import { propertyPath } from '../errors/format';
+import { stringAt } from '../schema/fields-at';
+import type { AnySchema } from '../schema/schema';
+import { isPlain } from '../schema/type-guards';
+import type { TextSpan } from './assigned-value';
+import { PLAIN_PLACEHOLDER } from './secret-value';
+import type { Leaf } from './secrets-in-object';
+import { mapLeaves, secretsInLeaf } from './secrets-in-object';
+
+/** A value that looks like a secret, or contains one, and is not a `SecretValue`. */
+export interface PlainSecret {
+  readonly path: Leaf['path'];
+  /** The value with placeholders for its secrets. It does not depend on them, so its digest can be stored. */
+  readonly masked: string;
+  /** The finding whose acknowledgement declares it a false alarm. */
+  readonly finding: Finding;
+}
+
+/** The values of an object that look like secrets. */
+export interface PlainSecrets {
+  readonly secrets: readonly PlainSecret[];
+  /** The findings about those that the program has acknowledged. */
+  readonly falseAlarms: readonly Finding[];
+}
+
+/** A construct whose schema says which fields hold secrets. */
+interface WithSchema {
+  /** @internal */
+  readonly _secretSchema?: AnySchema;
+}
+
+/**
+ * Finds the secrets that an object has in plain text.
+ *
+ * @param manifest The object, with placeholders for its `SecretValue`s.
+ * @param scope The construct that writes it.
+ */
+export function findPlainSecrets(manifest: unknown, scope: IConstruct): PlainSecrets {
+  const secrets: PlainSecret[] = [];
+  const falseAlarms: Finding[] = [];
+  if (!isPlain(manifest)) return { secrets, falseAlarms };
+  mapLeaves(manifest, (scope as WithSchema)._secretSchema, (leaf) => {
+    const { spans } = secretsInLeaf(leaf);
+    if (spans.length === 0) return;
+    const name = objectName(manifest);
+    const details = {
+      message: `${name} has a value that looks like a secret`,
+      property: leaf.path.reduce<string>(appendStep, ''),
+      subject: toSubject(`${name}/${fieldName(leaf)}`),
+    };
+    const finding = { type: CORE.plainSecret, scope, details };
+    if (isSubjectAcknowledged(finding)) falseAlarms.push(finding);
+    else secrets.push({ path: [...leaf.path], masked: mask(String(leaf.value), spans), finding });
+  });
+  return { secrets, falseAlarms };
+}
+
+/**
+ * The error about a secret that cannot be written to a secret file.
+ *
+ * @param reason Why not.
+ * @param fix What to change if it is a secret.
+ */
+export function plainSecretError({ finding }: PlainSecret, reason: string, fix: string): KvorumError {
+  const { type, scope, details } = finding;
+  return new KvorumError(type, scope, {
+    ...details,
+    message: `${details.message}, but ${reason}`,
+    fix: `${fix}. If it is not a secret, add ${falseAlarmLine(finding)}`,
+  });
+}
+
+/** The statement that declares a value a false alarm. */
+export function falseAlarmLine(finding: Finding): string {
+  return `Findings.of(app).acknowledge('${qualifiedCode(finding)}', 'not a secret');`;
+}
+
+/** `Secret/monitoring/grafana`. */
+export function objectName(manifest: unknown): string {
+  const names = ['namespace', 'name'].map((field) => stringAt(manifest, 'metadata', field));
+  return [stringAt(manifest, 'kind'), ...names].filter(Boolean).join('/');
+}
+
+/** Replaces the characters that an acknowledgement cannot have. */
+export function toSubject(name: string): string {
+  return name.replace(/[^\w./-]/g, '_');
+}
+
+/** Indexes shift when a list is edited, so only an item that is a string has one. A variable goes by its name. */
+function fieldName({ path, key }: Leaf): string {
+  const last = path.at(-1);
+  return [...path.slice(0, -1).filter((step) => typeof step === 'string'), last === 'value' ? key : last].join('.');
+}
+
+function appendStep(at: string, step: string | number): string {
+  return typeof step === 'number' ? `${at}[${step}]` : propertyPath(at, step);
+}
+
+function mask(text: string, spans: readonly TextSpan[]): string {
+  const ends = [0, ...spans.map(({ end }) => end)];
+  return ends.map((end, i) => text.slice(end, spans[i]?.start)).join(PLAIN_PLACEHOLDER);
+}
