@@ -1,4 +1,4 @@
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import {
   ClusterAuthorizationRule,
   Cni,
@@ -71,7 +71,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
     metadata: { name: 'oncall' },
     spec: {
       uid: 1100,
-      sshPublicKeys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt oncall'],
+      sshPublicKeys: [process.env.SSH_PUBLIC_KEY ?? SSH_KEY_PLACEHOLDER],
       passwordHash: SecretValue.fromEnv('ONCALL_NODE_PASSWORD_HASH'),
       isSudoer: true,
     },

@@ -1,4 +1,4 @@
-import { ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, MultiMasterCluster, SecretValue, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
 
 /** Three masters in three zones of Yandex Cloud, made by dhctl, and workers that the cluster orders by itself. */
@@ -17,7 +17,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
       serviceAccountJSON: SecretValue.fromFile(
         process.env.YC_SERVICE_ACCOUNT_KEY_FILE ?? '~/.config/yandex-cloud/key.json',
       ),
-      sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt ops@example.com',
+      sshPublicKey: process.env.SSH_PUBLIC_KEY ?? SSH_KEY_PLACEHOLDER,
       layout: 'Standard',
       prefix: 'prod',
       existingNetworkID: 'enp0example0network0',

@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
@@ -49,7 +49,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
         new LoginUser({
           name: 'ops',
           admin: true,
-          sshAuthorizedKeys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'],
+          sshAuthorizedKeys: [process.env.SSH_PUBLIC_KEY ?? SSH_KEY_PLACEHOLDER],
         }),
         new SudoRules({ name: 'ops', rules: [{ user: 'ops', commands: 'ALL', noPassword: true }] }),
       ],

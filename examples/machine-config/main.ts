@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { ClusterApp, Findings, SecretValue } from 'kvorum';
+import { ClusterApp, Findings, SecretValue, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import {
   ApiServerBalancer,
   BalancerPrograms,
@@ -50,9 +50,7 @@ function everyMachine(): readonly IMachinePart[] {
       name: 'altcos',
       admin: true,
       passwordHash: SecretValue.fromEnv('ALTCOS_PASSWORD_HASH'),
-      sshAuthorizedKeys: [
-        'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F altcos@admin',
-      ],
+      sshAuthorizedKeys: [process.env.SSH_PUBLIC_KEY ?? SSH_KEY_PLACEHOLDER],
     }),
     new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL' }] }),
     new HostsEntries({

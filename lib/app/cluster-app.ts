@@ -131,9 +131,9 @@ export class ClusterApp extends App {
     const outputs = outputsOf(places, caller, hasStacks);
     // Files can be rendered only if there is no error.
     const keys = findExampleKeys(this, this.#isTesting || errors.length > 0 ? [] : files);
-    const all = [...errors, ...keys.errors, ...secrets.errors, ...placeErrors];
+    const all = [...errors, ...keys, ...secrets.errors, ...placeErrors];
     const ofSecrets = this.#isTesting || all.length > 0 ? [] : findSecretWarnings(files, secrets.reveal);
-    const warnings = [...findings.warnings, ...keys.warnings, ...ofSecrets];
+    const warnings = [...findings.warnings, ...ofSecrets];
     const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
     const written = writeOutput({
       outputs,

@@ -322,18 +322,6 @@ export const APP = {
     fix: 'do nothing, unless the message says that something was not finished and this synth fails, too',
     source: 'kvorum',
   }),
-  secretNotIgnored: defineFinding('app', {
-    code: 'KV1555',
-    level: 'warning',
-    title: 'a file with a secret is in a git worktree, and git does not ignore it',
-    explanation:
-      'The next `git add` would add it. If the folder of the files has no .gitignore, one is written there, ' +
-      'because nobody needs to commit them. The .gitignore files of the worktree, its info/exclude and the ' +
-      'git/ignore of the user are read, but not core.excludesFile. `git ls-files dist kvorum.out` lists files that ' +
-      'are already tracked.',
-    fix: 'add the line to .gitignore',
-    source: 'git, gitignore',
-  }),
   reservedCharacter: defineFinding('app', {
     code: 'KV1553',
     level: 'error',
@@ -354,13 +342,23 @@ export const APP = {
   }),
   exampleKey: defineFinding('app', {
     code: 'KV1581',
-    level: 'warning',
+    level: 'error',
     title: "the program has an SSH key from kvorum's examples",
     explanation:
       'The key is not yours, and usually gets sudo. Machines that already exist keep it: remove it from their ' +
       'authorized_keys, too. Previews and tests do not report it.',
     fix: 'replace it with your public key, such as the line in ~/.ssh/id_ed25519.pub',
     source: 'kvorum',
+  }),
+  trackedSecret: defineFinding('app', {
+    code: 'KV1582',
+    level: 'error',
+    title: 'git would commit a file with a secret',
+    explanation:
+      'kvorum writes a .gitignore before it writes a secret, but no rule applies to a file that git tracks already. ' +
+      'To keep secret manifests in git, encrypt them with `SopsEncryption`: those files have other names.',
+    fix: 'run `git rm --cached` on the file, and rotate the secrets that were committed',
+    source: 'git, gitignore',
   }),
   notEncrypted: defineFinding('app', {
     code: 'KV1570',

@@ -50,7 +50,7 @@ describe('an object that renders itself', () => {
     const at = new Date(0);
     new OwnRendering(new Chart(app, 'c'), () => ({ password: secret, at }));
     app.synth();
-    expect(entriesOf(join(folder(), 'dist'))).toEqual(['c-secrets.k8s.yaml']);
+    expect(entriesOf(join(folder(), 'dist'))).toEqual(['.gitignore', 'c-secrets.k8s.yaml']);
     const [written] = Yaml.load(join(folder(), 'dist/c-secrets.k8s.yaml')) as { data: { password: string } }[];
     expect(written!.data.password).toBe('hunter2');
     expect(readFileSync(join(folder(), 'dist/c-secrets.k8s.yaml'), 'utf8')).toContain('at: 1970-01-01');
@@ -65,7 +65,7 @@ describe('an object that renders itself', () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     new OwnChart(app, 'c');
     app.synth();
-    expect(entriesOf(join(folder(), 'dist'))).toEqual(['c-secrets.k8s.yaml']);
+    expect(entriesOf(join(folder(), 'dist'))).toEqual(['.gitignore', 'c-secrets.k8s.yaml']);
   });
 
   test('may not contain non-plain data or a circular reference', () => {

@@ -35,10 +35,12 @@ function secretObject(scope: Construct, name: string, value: unknown = secret())
 function manifests(): Record<string, string> {
   const dist = join(folder(), 'dist');
   return Object.fromEntries(
-    Object.entries(modesBelow(dist)).map(([path, mode]) => [
-      path,
-      [mode, ...Yaml.load(join(dist, path)).map((o: { metadata: { name: string } }) => o.metadata.name)].join(' '),
-    ]),
+    Object.entries(modesBelow(dist))
+      .filter(([path]) => path !== '.gitignore')
+      .map(([path, mode]) => [
+        path,
+        [mode, ...Yaml.load(join(dist, path)).map((o: { metadata: { name: string } }) => o.metadata.name)].join(' '),
+      ]),
   );
 }
 

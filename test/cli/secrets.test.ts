@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,8 +25,9 @@ function lab(...options: readonly string[]): string {
 describe('kvorum secrets init', () => {
   it('creates everything that a cluster needs, readable only by the owner', () => {
     const folder = lab();
-    expect(Object.keys(textsBelow(folder)).sort()).toEqual(FILES);
-    expect(new Set(Object.values(modesBelow(folder)))).toEqual(new Set(['0600']));
+    expect(Object.keys(textsBelow(folder)).sort()).toEqual(['.gitignore', ...FILES]);
+    const { '.gitignore': _rules, ...modes } = modesBelow(folder);
+    expect(new Set(Object.values(modes))).toEqual(new Set(['0600']));
     const folders = ['', 'pki', 'pki/etcd'].map((name) => statSync(join(folder, name)).mode & 0o777);
     expect(folders).toEqual([0o700, 0o700, 0o700]);
     expect(kvorum('secrets', 'check', folder)).toMatchObject({ code: 0, err: '' });
@@ -150,13 +152,31 @@ describe('kvorum secrets init', () => {
     expect(existsSync(join(root(), 'elsewhere'))).toBe(false);
   });
 
-  it('warns if git does not ignore the secrets', () => {
-    mkdirSync(join(root(), '.git'));
-    const folder = join(root(), 'lab');
-    const open = `kvorum: git does not ignore ${folder}: add it to .gitignore\n`;
-    expect(kvorum('secrets', 'init', folder)).toMatchObject({ code: 0, err: open });
-    writeFileSync(join(root(), '.gitignore'), 'prod/\n');
-    expect(kvorum('secrets', 'init', join(root(), 'prod'))).toMatchObject({ code: 0, err: '' });
+  describe('and git', () => {
+    const git = (...args: string[]): string => execFileSync('git', args, { cwd: root(), encoding: 'utf8' });
+    const added = (): string[] => git('add', '--all', '--dry-run').split('\n').filter(Boolean);
+
+    it('keeps the folder out of a repository, also of one that is created later', () => {
+      lab();
+      git('init', '--quiet');
+      expect(added()).toEqual([]);
+    });
+
+    it('adds the keys to a .gitignore that lacks them, also if nothing is generated', () => {
+      writeFileSync(join(lab(), '.gitignore'), '*.bak');
+      expect(kvorum('secrets', 'init', join(root(), 'lab')).out).toContain('has all secrets already');
+      git('init', '--quiet');
+      expect(added().filter((line) => !/\.(?:crt|pub|gitignore)'$/.test(line))).toEqual([]);
+    });
+
+    it('generates no key that git tracks', () => {
+      const folder = lab();
+      git('init', '--quiet');
+      git('add', '--force', 'lab/bootstrap-token');
+      rmSync(join(folder, 'bootstrap-token'));
+      expect(kvorum('secrets', 'init', folder)).toMatchObject({ code: 1, err: expect.stringContaining('KV1582') });
+      expect(existsSync(join(folder, 'bootstrap-token'))).toBe(false);
+    });
   });
 });
 
@@ -219,7 +239,10 @@ describe('kvorum secrets check', () => {
   it('prints machine-readable output', () => {
     const { code, out } = kvorum('secrets', 'check', lab(), '--json');
     expect(code).toBe(0);
-    expect((JSON.parse(out) as { readonly file: string }[]).map(({ file }) => file).sort()).toEqual(FILES);
+    expect((JSON.parse(out) as { readonly file: string }[]).map(({ file }) => file).sort()).toEqual([
+      '.gitignore',
+      ...FILES,
+    ]);
     expect(kvorum('secrets', 'check', join(root(), 'none'), '--json').code).toBe(1);
   });
 

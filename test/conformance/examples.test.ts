@@ -16,6 +16,7 @@ import { ApiServer } from '../judges/kubernetes/apiserver';
 import { describeConformance } from '../judges/shared';
 import { PlatformRepo } from '../package/platform-repo';
 import { newFolder, removeFolder } from '../support/folders';
+import { PUBLIC_KEY } from '../deckhouse/keys';
 import { silentStderr } from '../support/stderr';
 import { crdNeeds, crdsOf, JUDGED_RELEASES, judgeDhctl } from './deckhouse/settings';
 import { yandexProgramBefore177 } from './deckhouse/yandex-program';
@@ -56,6 +57,7 @@ beforeAll(() => {
   const { privateKey } = generateKeyPairSync('ed25519');
   process.env.SSH_KEY_FILE = join(folder, 'id_ed25519');
   writeFileSync(process.env.SSH_KEY_FILE, privateKey.export({ type: 'pkcs8', format: 'pem' }), { mode: 0o600 });
+  process.env.SSH_PUBLIC_KEY = PUBLIC_KEY;
   process.env.ONCALL_PASSWORD_HASH = `$2y$10$${'a'.repeat(53)}`;
   process.env.ONCALL_NODE_PASSWORD_HASH = '$6$salt$hash';
   process.env.YC_SERVICE_ACCOUNT_KEY_FILE = join(folder, 'key.json');

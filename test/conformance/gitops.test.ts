@@ -87,10 +87,13 @@ describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keyg
     expect(synth('one')).toContain('shop-one');
   });
 
-  it('may be committed without a warning', () => {
+  it('may be committed, unlike the file in plain text', () => {
     execFileSync('git', ['init', '--quiet', folder()]);
-    expect(stderrOf(() => synth('one'))).not.toContain('KV1555');
-    expect(stderrOf(() => synth('one', 'plain'))).toContain('KV1555');
+    const added = (): string => execFileSync('git', ['add', '--all', '--dry-run'], { cwd: folder(), encoding: 'utf8' });
+    synth('one', 'plain');
+    expect(added()).not.toContain('-secrets.');
+    synth('one');
+    expect(added()).toContain(FILE);
   });
 
   it.each([

@@ -7,6 +7,7 @@ import { Terraform, terraformNeeds } from '../judges/terraform';
 import { checkout, run } from '../package/built';
 import { EmptyRepo } from '../package/empty-repo';
 import { textsBelow } from '../support/folders';
+import { PUBLIC_KEY } from '../deckhouse/keys';
 
 jest.setTimeout(240_000);
 
@@ -38,6 +39,7 @@ function compareWithCdktf(installedAs: string): void {
     const typescript = join(checkout, 'scripts/run-typescript.cjs');
     const { status, stderr } = run(process.execPath, ['--require', typescript, 'main.ts'], folder, {
       HOME: repo.folder,
+      SSH_PUBLIC_KEY: PUBLIC_KEY,
     });
     expect([status, status === 0 ? '' : stderr]).toEqual([0, '']);
     rmSync(join(folder, 'main.ts'));

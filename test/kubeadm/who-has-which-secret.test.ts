@@ -41,7 +41,7 @@ function synth(phase: 'bootstrap' | 'steady'): ReadonlyMap<string, readonly stri
     audit: AuditPolicy.recommended(),
   });
   app.synth();
-  const values = Object.entries(textsBelow(secrets));
+  const values = Object.entries(textsBelow(secrets)).filter(([name]) => name !== '.gitignore');
   return new Map(
     Object.entries(textsBelow(join(folder(), 'out'))).map(([path, text]) => [
       path,

@@ -64,7 +64,7 @@ describe.each([
     const userDataFiles = files.filter(([path]) => path.endsWith('user-data'));
     expect(userDataFiles).toHaveLength(4);
     expect(userDataFiles.map(([, text]) => text).join('')).not.toContain('<secret:');
-    const { 'pki/ca.crt': _public, ...keys } = textsBelow(secrets);
+    const { 'pki/ca.crt': _public, '.gitignore': _rules, ...keys } = textsBelow(secrets);
     for (const [name, value] of Object.entries({ ...keys, ...own })) {
       const holders = files.filter(([, text]) => shows(text, value)).map(([path]) => path);
       expect([name, holders.some((path) => path.endsWith('install.sh'))]).toEqual([name, true]);

@@ -2,6 +2,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { PUBLIC_KEY } from '../deckhouse/keys';
 import { checkout, run } from './built';
 import { newFolder, removeFolder } from '../support/folders';
 
@@ -28,7 +29,11 @@ function synth(
 ): Readonly<Record<string, string>> {
   const cwd = join(folder, place);
   mkdirSync(cwd, { recursive: true });
-  const keys = { SSH_KEY_FILE: join(folder, 'key'), YC_SERVICE_ACCOUNT_KEY_FILE: join(folder, 'key.json') };
+  const keys = {
+    SSH_PUBLIC_KEY: PUBLIC_KEY,
+    SSH_KEY_FILE: join(folder, 'key'),
+    YC_SERVICE_ACCOUNT_KEY_FILE: join(folder, 'key.json'),
+  };
   const command = `umask ${umask} && exec "$@"`;
   const outcome = run('sh', ['-c', command, 'sh', process.execPath, ...program], cwd, { ...keys, ...env });
   expect(outcome).toMatchObject({ status: 0 });

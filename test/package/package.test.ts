@@ -71,7 +71,9 @@ describe('the packed package', () => {
     expect(repo.tsc('--project', 'tsconfig.json')).toMatchObject({ status: 0, stdout: '' });
     const { status, stderr } = repo.synth('1.76');
     expect([status, stderr]).toEqual([0, '']);
-    const written = readdirSync(join(folder, 'dist')).sort();
+    const written = readdirSync(join(folder, 'dist'))
+      .filter((name) => name !== '.gitignore')
+      .sort();
     const texts = Object.fromEntries(written.map((name) => [name, readFileSync(join(folder, 'dist', name), 'utf8')]));
     const golden = join(PLATFORM_REPO, 'golden/dist');
     if (process.env.UPDATE_GOLDEN === '1') {

@@ -91,7 +91,11 @@ function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'h
 describe('README.md, in an empty folder', () => {
   it('its program compiles and runs', () => {
     expect(synth('main')).toEqual({ status: 0, stdout: '', stderr: '' });
-    expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual(['prod-secrets.k8s.yaml', 'prod.k8s.yaml']);
+    expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual([
+      '.gitignore',
+      'prod-secrets.k8s.yaml',
+      'prod.k8s.yaml',
+    ]);
   });
 
   it('its single construct works in the chart of a plain App', () => {

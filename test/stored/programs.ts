@@ -186,6 +186,6 @@ export const isPublic = (path: string): boolean => /\.(?:crt|pub)$/.test(path);
 export function describePrivateFiles(folder: string): Record<string, string> {
   const describe = (text: string): string =>
     /^-----BEGIN (.+)-----/.exec(text)?.[1] ?? text.replace(/[A-Za-z0-9+/]/g, 'x');
-  const paths = pathsBelow(folder).filter((path) => !isPublic(path));
+  const paths = pathsBelow(folder).filter((path) => !isPublic(path) && path !== '.gitignore');
   return Object.fromEntries(paths.map((path) => [path, describe(readFileSync(join(folder, path), 'utf8'))]));
 }

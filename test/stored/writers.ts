@@ -163,7 +163,8 @@ function writeKilledSynth(release: Release): void {
 function writeEncryptedManifest(release: Release): void {
   if (!release.has('lib/app/sops-encryption.ts')) return;
   programs.synthSecret(release.kvorum, '.', join(__dirname, 'sops'));
-  for (const name of entriesOf('dist')) release.keep(`dist/${name}`, `sops/${name}`);
+  for (const name of entriesOf('dist').filter((one) => one !== '.gitignore'))
+    release.keep(`dist/${name}`, `sops/${name}`);
 }
 
 /** Private files are only described. */

@@ -183,8 +183,7 @@ function pendingManifestFile(
   if (encryptionSecret === undefined || secrets.length === 0) return new PendingFile(file);
   return new PendingFile({
     ...file,
-    // Encrypted files get a different name, so the .gitignore line for plain-text secrets can stay and does not match
-    // them.
+    // Encrypted files get a different name, so that no .gitignore line for plain-text secrets matches them.
     path: `${path.slice(0, path.length - extension.length)}.sops${extension}`,
     secrets: [...secrets, { secret: encryptionSecret, scope: charts[0]! }],
     encryptedKeys: [...new Set(documents.flatMap(keysToEncrypt))].sort(),

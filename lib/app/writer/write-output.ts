@@ -54,18 +54,20 @@ function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): r
   const writers = plan();
   throwIfErrors(problemsOf(writers));
   throwIfErrors(writers.flatMap((writer) => writer.losses()));
-  warn();
   const ignored = new IgnoredSecrets(holdsSecrets ? writers : []);
-  for (const { type, message } of [...writers.flatMap((writer) => writer.warnings), ...ignored.warnings]) {
+  throwIfErrors(ignored.errors);
+  warn();
+  for (const { type, message } of writers.flatMap((writer) => writer.warnings)) {
     printWarning(`warning ${type.code}: ${message}`);
   }
-  // The .gitignore files must exist before any file with a secret does.
   try {
+    // The .gitignore files must exist before any file with a secret does.
     ignored.write(lock);
+    Writer.writeAll(writers, lock);
   } catch (e) {
-    throw writeError(e);
+    ignored.revert();
+    raise(writeError(e));
   }
-  Writer.writeAll(writers, lock);
   return writers.flatMap(({ folders }) => folders);
 }
 

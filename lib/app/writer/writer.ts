@@ -262,7 +262,7 @@ function stageFolder(
 }
 
 /** Adds the target path to file system errors, which name only the temporary file or no file at all. */
-function withFileInErrors<T>(target: string, write: () => T): T {
+export function withFileInErrors<T>(target: string, write: () => T): T {
   try {
     return write();
   } catch (e) {

@@ -1,8 +1,6 @@
-import { realpathSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { join } from 'node:path';
 
-import { GitWorktree } from '../../app/writer/git-worktree';
-import { BOOTSTRAP_TOKEN, newerFormat } from '../../kubeadm/props/secrets/files';
+import { newerFormat } from '../../kubeadm/props/secrets/files';
 import { checkSecrets } from '../../tools/keygen/check-secrets';
 import { initSecrets } from '../../tools/keygen/generate-secrets';
 import type { KeyAlgorithm } from '../../tools/keygen/key-algorithms';
@@ -13,7 +11,7 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Generates the missing secrets. It never prints one. */
-export function init({ positionals, values }: Args<'secrets init'>, out: TextSink, err: TextSink): number {
+export function init({ positionals, values }: Args<'secrets init'>, out: TextSink): number {
   const folder = knownFolder(positionals);
   const number = values['encryption-key'] ?? '1';
   if (!/^[1-9]\d{0,3}$/.test(number)) throw new UsageError('--encryption-key takes a number from 1 to 9999');
@@ -24,7 +22,6 @@ export function init({ positionals, values }: Args<'secrets init'>, out: TextSin
     return EXIT.ok;
   }
   out.write('Anyone with these files is a cluster administrator. Keep a copy: you need them to rebuild a machine.\n');
-  if (isOpenToGit(folder)) err.write(`kvorum: git does not ignore ${folder}: add it to .gitignore\n`);
   return EXIT.ok;
 }
 
@@ -34,13 +31,6 @@ function knownFolder(positionals: readonly string[]): string {
   const newer = newerFormat(folder);
   if (newer !== undefined) throw new CommandError(`${newer}: update the library`);
   return folder;
-}
-
-function isOpenToGit(folder: string): boolean {
-  const real = realpathSync(folder);
-  const worktree = GitWorktree.around(real);
-  const path = worktree && relative(worktree.root, join(real, BOOTSTRAP_TOKEN)).split(sep).join('/');
-  return worktree !== undefined && path !== undefined && !worktree.ignores(path);
 }
 
 /** Prints which secrets exist and when they expire. Fails if something is missing or wrong. */

@@ -4,8 +4,12 @@ import { chmodSync, closeSync, existsSync, fsyncSync, linkSync, mkdirSync, openS
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { trackedFiles } from '../../app/writer/git-index';
+import { IGNORE_FILE, readIgnoreFile, withIgnored, writeIgnoreFile } from '../../app/writer/ignore-file';
+import { trackedSecretsError } from '../../app/writer/ignored-secrets';
 import { OutputLock } from '../../app/writer/output-lock';
 import { RUN_PREFIX } from '../../app/writer/run-name';
+import { raise } from '../../core/errors/error';
 import { singleQuote } from '../../core/output/bash-word';
 import {
   AUTHORITIES,
@@ -34,6 +38,7 @@ const DAYS = 3650;
 const TOKEN_LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
 const OWNER_ONLY = 0o700;
 const SECRET_MODE = 0o600;
+const IGNORE_SECRETS = '# The keys of a cluster. Keep a copy, but not in git.\n*\n';
 
 interface Step {
   readonly file: string;
@@ -46,14 +51,14 @@ interface Step {
 }
 
 /**
- * Generates the secrets that are missing in a folder, and leaves the others unchanged.
+ * Generates the secrets that are missing in a folder, and leaves the others unchanged. A .gitignore is written first.
  *
  * Each file gets its final name only when it is complete, and a key is written before anything derived from it. So the
  * next run can always continue after an interrupted one.
  *
  * @param keyNumber The number of a Secret encryption key to generate in addition to the first one.
  * @returns The generated files.
- * @throws KeygenError before anything is written, and file system errors.
+ * @throws KeygenError and KV1582 before anything is written, and file system errors.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
   makePrivateFolder(folder);
@@ -62,6 +67,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
   ];
   rejectForeignFiles(folder, steps);
+  rejectTrackedFiles(folder, steps);
   chmodSync(folder, OWNER_ONLY);
   const lock = OutputLock.take([folder]);
   try {
@@ -70,6 +76,8 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     const lost = missing.filter(({ owner }) => owner !== undefined && existsSync(join(folder, owner)));
     if (lost.length > 0)
       throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? missingKeyMessage(folder, step)).join('\n'));
+    const rules = readIgnoreFile(folder) ?? IGNORE_SECRETS;
+    writeIgnoreFile(lock, folder, withIgnored(rules, privateFiles(steps)));
     for (const { file, make } of missing) {
       const content = make((name) => readFileSync(join(folder, name), 'utf8'));
       place(content, join(lock.folderIn(folder), 'new'), join(folder, file));
@@ -129,10 +137,20 @@ function randomLetters(count: number): string {
 /** The folder is made private to its owner, so it must not be used for anything else. */
 function rejectForeignFiles(folder: string, steps: readonly Step[]): void {
   if (steps.some(({ file }) => existsSync(join(folder, file)))) return;
-  const known = steps.map(({ file }) => file.split('/')[0]);
+  const known = [IGNORE_FILE, ...steps.map(({ file }) => file.split('/')[0])];
   const other = readdirSync(folder).find((name) => !known.includes(name) && !name.startsWith(RUN_PREFIX));
   if (other !== undefined)
     throw new KeygenError(`${folder} holds other files (${other}): name a folder for the secrets alone`);
+}
+
+function rejectTrackedFiles(folder: string, steps: readonly Step[]): void {
+  const tracked = trackedFiles(folder);
+  const taken = privateFiles(steps).filter((file) => tracked.has(file));
+  if (taken.length > 0) raise(trackedSecretsError(folder, taken));
+}
+
+function privateFiles(steps: readonly Step[]): readonly string[] {
+  return steps.map(({ file }) => file).filter((file) => !/\.(?:crt|pub)$/.test(file));
 }
 
 function missingKeyMessage(folder: string, { file, owner = '' }: Step): string {

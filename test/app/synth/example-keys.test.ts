@@ -26,10 +26,17 @@ it('a preview accepts the placeholder as a key', () => {
   expect(synth(ClusterApp.forTesting(), SSH_KEY_PLACEHOLDER)).toBe('');
 });
 
-it.each(EXAMPLE_SSH_KEYS)('%s gets a warning, whatever its comment', (key) => {
-  expect(synth(realApp(), `${key} mine`)).toContain('warning KV1581');
+it.each(EXAMPLE_SSH_KEYS)('%s is rejected, whatever its comment', (key) => {
+  expect(() => synth(realApp(), `${key} mine`)).toThrow('KV1581');
+  expect(synth(ClusterApp.forTesting(), key)).toBe('');
 });
 
-it('another key gets no warning', () => {
+it('a plan may show the example key that is being replaced', () => {
+  const app = realApp();
+  new OutputFile(app, 'plan', { path: 'prod/plan.json', content: EXAMPLE_SSH_KEYS[0]! });
+  expect(synth(app, 'mine')).toBe('');
+});
+
+it('another key is accepted', () => {
   expect(synth(realApp(), SSH_KEY_PLACEHOLDER.replace('000 ', '001 '))).not.toContain('KV158');
 });

@@ -138,7 +138,7 @@ test('lazy values, self-resolving values and custom resolvers work as in cdk8s',
     const chart = new Chart(app, 'prod');
     configMap(chart, 'late', {
       lazy: Lazy.any({ produce: () => ({ nested: Lazy.any({ produce: () => 'shout' }) }) }),
-      token: { resolve: () => ['a', { resolve: () => 'b' }] },
+      resolvable: { resolve: () => ['a', { resolve: () => 'b' }] },
       union: new (class Port {
         public readonly value = 6443;
       })(),

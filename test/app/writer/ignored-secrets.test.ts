@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { ApiObject, Chart } from 'cdk8s';
 
 import { ClusterApp } from '../../../lib/app';
-import { GitWorktree } from '../../../lib/app/writer/git-worktree';
+import { trackedFiles } from '../../../lib/app/writer/git-index';
 import { OutputFile, SecretValue } from '../../../lib/core';
 import { entriesOf } from '../../support/folders';
 import { stderrOf } from '../../support/stderr';
@@ -57,128 +57,126 @@ const tracked = (): string[] => {
     .filter((path) => path !== '');
 };
 
+const commit = (): unknown => git('-c', 'user.name=x', '-c', 'user.email=x@y', 'commit', '-qm', 'one');
+
 describe('In a git worktree', () => {
   beforeEach(() => {
     mkdirSync(at('repo'));
     git('init', '-q');
   });
 
-  it('a .gitignore for the files folder is written once, with a warning', () => {
-    expect(synth({ file: true })).toBe(
-      `warning KV1555: git does not ignore ${at('repo/kvorum.out/prod/key')}: ` +
-        `${at('repo/kvorum.out/.gitignore')} is written, which keeps the whole folder out\n`,
-    );
-    expect(tracked()).toEqual([]);
+  it('git takes nothing of a files folder that has a secret', () => {
     expect(synth({ file: true })).toBe('');
-    expect(synth({})).toBe('');
+    expect(tracked()).toEqual([]);
+    synth({});
     expect(entriesOf(at('repo/kvorum.out'))).toEqual(['.gitignore', '.written.json', 'open', 'report.json']);
   });
 
   it('only the files with secrets are ignored in a committed folder', () => {
     synth({});
-    expect(tracked()).toEqual(['kvorum.out/.written.json', 'kvorum.out/open', 'kvorum.out/report.json']);
-    git('commit', '-qm', 'output');
-    expect(synth({ file: true })).toContain('.gitignore is written, which keeps out those with secrets');
-    write('repo/kvorum.out/later', 'a file of a later host');
-    expect(tracked()).toContain('kvorum.out/later');
+    const open = ['kvorum.out/.written.json', 'kvorum.out/open', 'kvorum.out/report.json'];
+    expect(tracked()).toEqual(open);
+    synth({ file: true });
+    write('repo/kvorum.out/z', 'a file of a later host');
+    write('repo/kvorum.out/.kvorum-run-1/1', 'a file of a killed synth');
+    expect(tracked()).toEqual([...open, 'kvorum.out/z']);
+  });
+
+  it('a manifest with secrets is ignored, also after its folder was emptied, and other manifests are not', () => {
+    synth({ manifest: true });
+    rmSync(at('repo/dist'), { recursive: true });
+    const app = new ClusterApp({ outdir: at('repo/dist') });
+    new Chart(app, 'external-secrets');
+    expect(synth({ manifest: true }, app)).toBe('');
+    write('repo/dist/prod-secrets.sops.k8s.yaml', 'encrypted');
+    expect(tracked()).toEqual(['dist/external-secrets.k8s.yaml', 'dist/prod-secrets.sops.k8s.yaml']);
+  });
+
+  it('a file that no longer has a secret is no longer ignored', () => {
+    synth({ manifest: true });
+    const app = new ClusterApp({ outdir: at('repo/dist') });
+    new Chart(app, 'prod-secrets');
+    synth({}, app);
+    expect(tracked()).toEqual(['dist/prod-secrets.k8s.yaml']);
+  });
+
+  it.each(['*.bak', '*\n!*/\n!key\n', ''])('the missing lines are added once to a .gitignore with %j', (rules) => {
+    write('repo/kvorum.out/.gitignore', rules);
+    synth({ file: true });
+    const text = readFileSync(at('repo/kvorum.out/.gitignore'), 'utf8');
+    expect(text.startsWith(rules)).toBe(true);
+    expect(tracked().filter((path) => /key|secrets/.test(path))).toEqual([]);
+    synth({ file: true });
+    expect(readFileSync(at('repo/kvorum.out/.gitignore'), 'utf8')).toBe(text);
+  });
+
+  it("the user's files in the folder can be committed", () => {
+    write('repo/kvorum.out/notes', 'mine');
+    synth({ file: true });
+    expect(tracked()).toContain('kvorum.out/notes');
     expect(tracked()).not.toContain('kvorum.out/prod/key');
   });
 
-  it('a warning shows the .gitignore line for a manifest with secrets, until it is added', () => {
-    const warning = `warning KV1555: git does not ignore ${at('repo/dist/prod-secrets.k8s.yaml')}: add /dist/*-secrets.k8s.yaml to ${at('repo/.gitignore')}\n`;
-    expect(synth({ manifest: true })).toBe(warning);
-    expect(synth({ manifest: true })).toBe(warning);
-    expect(entriesOf(at('repo/dist'))).toEqual(['prod-secrets.k8s.yaml']);
-    write('repo/.gitignore', '/dist/*-secrets.k8s.yaml\n');
-    expect(synth({ manifest: true })).toBe('');
-    expect(tracked()).not.toContain('dist/prod-secrets.k8s.yaml');
+  it('no .gitignore is written for a program without secrets, or with placeholders', () => {
+    synth({});
+    synth(
+      { file: true, manifest: true },
+      ClusterApp.forTesting({ outdir: at('repo/dist'), kvorumOutdir: at('repo/kvorum.out') }),
+    );
+    expect([...entriesOf(at('repo/dist')), ...entriesOf(at('repo/kvorum.out'))]).not.toContain('.gitignore');
   });
 
-  it("the user's own .gitignore is not touched, and the missing lines are shown", () => {
-    write('repo/kvorum.out/.gitignore', '*.bak\n');
-    expect(synth({ file: true })).toContain(`add /kvorum.out/prod/key to ${at('repo/.gitignore')}`);
-    expect(readFileSync(at('repo/kvorum.out/.gitignore'), 'utf8')).toBe('*.bak\n');
+  it('a secret is not written to a file that git tracks, until the command of the message is run', () => {
+    const file = at('repo/dist/prod-secrets.k8s.yaml');
+    write('repo/dist/prod-secrets.k8s.yaml', 'earlier');
+    tracked();
+    expect(() => synth({ manifest: true })).toThrow(new RegExp(`KV1582.*git rm --cached ${file}`, 's'));
+    expect(readFileSync(file, 'utf8')).toBe('earlier');
+    git('rm', '--cached', file);
+    synth({ manifest: true });
+    expect(tracked()).toEqual([]);
   });
 
-  it('no .gitignore is written into a folder that also has user files', () => {
-    write('repo/kvorum.out/notes', 'mine');
-    expect(synth({ file: true })).toContain('add /kvorum.out/prod/key to');
-    expect(entriesOf(at('repo/kvorum.out'))).not.toContain('.gitignore');
+  it('a .gitignore that the program writes must cover the secrets', () => {
+    const withRules = (content: string): string => {
+      const app = new ClusterApp({ outdir: at('repo/dist') });
+      new OutputFile(app, 'rules', { path: '.gitignore', content });
+      return synth({ file: true }, app);
+    };
+    expect(() => withRules('*.bak\n')).toThrow('KV1582');
+    withRules('*\n');
+    expect(tracked()).toEqual([]);
   });
 
-  it('there is no warning if any git rule ignores the files', () => {
-    for (const [path, text] of [
-      ['repo/.gitignore', '/kvorum.out/\n/dist/\n'],
-      ['repo/.git/info/exclude', 'kvorum.out\n*-secrets.k8s.yaml\n'],
-      ['config/git/ignore', 'kvorum.out\ndist\n'],
-    ] as const) {
-      write(path, text);
-      expect(synth({ file: true, manifest: true })).toBe('');
-      write(path, '');
-    }
-    expect(entriesOf(at('repo/kvorum.out'))).not.toContain('.gitignore');
-  });
-
-  it('there is no warning for a program without secrets, or with placeholders', () => {
-    expect(synth({})).toBe('');
-    const app = ClusterApp.forTesting({ outdir: at('repo/dist'), kvorumOutdir: at('repo/kvorum.out') });
-    expect(synth({ file: true, manifest: true }, app)).toBe('');
-  });
-
-  it('the same files are reported and listed as outside a worktree', () => {
-    synth({ file: true });
-    const inside = [readFileSync(at('repo/kvorum.out/report.json')), readFileSync(at('repo/kvorum.out/.written.json'))];
-    const app = new ClusterApp({ outdir: at('plain/dist') });
-    expect(synth({ file: true }, app)).toBe('');
-    expect(entriesOf(at('plain/kvorum.out'))).not.toContain('.gitignore');
-    expect([
-      readFileSync(at('plain/kvorum.out/report.json')),
-      readFileSync(at('plain/kvorum.out/.written.json')),
-    ]).toEqual(inside);
-  });
-
-  it("in a linked worktree the repository's rules apply", () => {
-    write('repo/.git/info/exclude', '/kvorum.out/\n');
-    write('repo/file', '');
-    git('add', 'file');
-    git('-c', 'user.name=x', '-c', 'user.email=x@y', 'commit', '-qm', 'one');
+  it('a linked worktree has its own tracked files', () => {
+    write('repo/dist/a', '');
+    tracked();
+    commit();
     git('worktree', 'add', '-q', at('linked'));
-    const worktree = GitWorktree.around(at('linked/deep'))!;
-    expect(worktree.root).toBe(at('linked'));
-    expect([worktree.ignores('kvorum.out/x'), worktree.ignores('dist/x')]).toEqual([true, false]);
+    git('rm', '-q', 'dist/a');
+    expect([[...trackedFiles(at('linked/dist'))], [...trackedFiles(at('repo/dist'))]]).toEqual([['a'], []]);
   });
+});
 
-  it('paths are matched as git matches them', () => {
-    write('repo/.gitignore', '/a/\n*.key\n!keep.key\nb/**/x\n\\#hash\n/c/*\n!/c/d/\nUPPER\n');
-    write('repo/deep/.gitignore', '!other.key\nlocal\n');
-    write('repo/c/d/.gitignore', '*\n!.gitignore\n');
-    write('repo/.git/info/exclude', 'excluded\n!/a/x\n');
-    const paths = [
-      'a/x',
-      'x/a/y',
-      'one.key',
-      'keep.key',
-      'deep/other.key',
-      'deep/one.key',
-      'deep/local/x',
-      'local/x',
-      'b/1/2/x',
-      'b/x',
-      '#hash',
-      'c/x',
-      'c/d/x',
-      'c/d/.gitignore',
-      'c/e/x',
-      'excluded/x',
-      'upper',
-      'UPPER',
-      'none',
-    ];
-    const worktree = GitWorktree.around(at('repo'))!;
-    const judged = paths.filter((path) => worktree.ignores(path));
-    const expected = paths.filter((path) => git('check-ignore', '-q', '--no-index', path).status === 0);
-    expect(judged).toEqual(expected);
-    expect(expected.length).toBeGreaterThan(8);
-    expect(expected.length).toBeLessThan(paths.length - 4);
-  });
+it('git takes no secret in a repository that is created after the synth', () => {
+  synth({ file: true, manifest: true });
+  git('init', '-q');
+  expect(tracked()).toEqual([]);
+});
+
+it.each([
+  ['sha1', '3'],
+  ['sha1', '4'],
+  ['sha256', '3'],
+])('reads the paths that git lists from an index with %s and version %s', (hash, version) => {
+  const paths = ['a', 'dist/ключ 1', `dist/${'long/'.repeat(40)}x`, 'dist/z', 'dist2/a', 'other/dist/a'];
+  for (const path of paths) write(`repo/${path}`, '');
+  git('init', '-q', `--object-format=${hash}`);
+  git('add', '--intent-to-add', 'a');
+  git('add', ...paths.slice(1));
+  git('update-index', '--index-version', version);
+  const listed = git('ls-files', '-z').stdout.split('\0').slice(0, -1);
+  expect(listed).toHaveLength(paths.length);
+  expect([...trackedFiles(at('repo'))]).toEqual(listed);
+  expect([...trackedFiles(at('repo/dist'))]).toEqual([`${'long/'.repeat(40)}x`, 'z', 'ключ 1']);
 });

@@ -98,7 +98,7 @@ describe('a file from an earlier synth that is no longer produced', () => {
     synth({ files: { key: SecretValue.unsafePlainText('hunter2'), other: SecretValue.unsafePlainText('hunter3') } });
     writeFileSync(at('kvorum.out/other'), 'edited by hand');
     expect(synth({})).toContain(at('kvorum.out/other'));
-    expect(entriesOf(at('kvorum.out'))).toEqual(['.written.json', 'other', 'report.json']);
+    expect(entriesOf(at('kvorum.out'))).toEqual(['.gitignore', '.written.json', 'other', 'report.json']);
   });
 
   test('is removed without its folder if that existed before or has other files', () => {

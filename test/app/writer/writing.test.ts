@@ -32,6 +32,7 @@ function program(text = 'one', extra: (app: ClusterApp) => void = () => undefine
 const written = [
   'dist/prod.k8s.yaml',
   'dist/tools.k8s.yaml',
+  'kvorum.out/.gitignore',
   'kvorum.out/.written-secrets.json',
   'kvorum.out/.written.json',
   'kvorum.out/prod/hosts',
@@ -55,6 +56,7 @@ describe('modes', () => {
     expect(modesBelow(folder())).toEqual({
       'dist/prod.k8s.yaml': less(0o644),
       'dist/tools.k8s.yaml': less(0o644),
+      'kvorum.out/.gitignore': less(0o644),
       'kvorum.out/.written-secrets.json': '0600',
       'kvorum.out/.written.json': less(0o644),
       'kvorum.out/prod/hosts': less(0o644),
@@ -120,7 +122,7 @@ describe('when writing fails midway', () => {
     breakFrom('writeFileSync', 1, 'ENOSPC');
     const error = errorOf(() => program().synth());
     jest.restoreAllMocks();
-    expect(error.message).toMatch(/ENOSPC at \S+\.(?:yaml|yml|txt|json|sh);/);
+    expect(error.message).toMatch(/ENOSPC at \S+\.(?:gitignore|yaml|yml|txt|json|sh);/);
     expect(error.message).not.toContain('.tmp');
   });
 

@@ -1,5 +1,6 @@
 import { type ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Deckhouse, type DeckhouseRelease, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 
 /** The example deckhouse-yandex, in zones that Deckhouse knows before 1.77. */
 export function yandexProgramBefore177(app: ClusterApp, release: DeckhouseRelease): MultiMasterCluster {
@@ -16,7 +17,7 @@ export function yandexProgramBefore177(app: ClusterApp, release: DeckhouseReleas
       serviceAccountJSON: SecretValue.fromFile(
         process.env.YC_SERVICE_ACCOUNT_KEY_FILE ?? '~/.config/yandex-cloud/key.json',
       ),
-      sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt ops@example.com',
+      sshPublicKey: PUBLIC_KEY,
       layout: 'Standard',
       prefix: 'prod',
       nodeNetworkCIDR: '10.0.0.0/22',

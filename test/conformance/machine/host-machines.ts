@@ -27,8 +27,8 @@ import {
   TimeSync,
 } from 'kvorum/machine';
 import type { DataDiskProps, IMachine, IMachinePart, MachineOs } from 'kvorum/machine';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 
-const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F ops@example.org';
 const HASH = '$6$saltsalt$qFmFH.bQmmtXzyBY0s9v7Oicd2z4XSIecDzlB5KiA2/jctKu9YterLp8wwnSq.qc.eoxqOmSuNp2xS0ktL3nh/';
 
 /** Every byte. */
@@ -185,7 +185,7 @@ export function everything(app: ClusterApp, id: string, os: MachineOs, more: Hos
       new HostsEntries({ entries: [{ address: '10.0.0.5', names: [host] }] }),
       new LoginUser({
         ...{ name: 'ops1', uid: 2401, admin: true, groups: ['ops'], gecos: 'Опс, 1' },
-        ...{ sshAuthorizedKeys: [KEY], passwordHash: SecretValue.unsafePlainText(HASH) },
+        ...{ sshAuthorizedKeys: [PUBLIC_KEY], passwordHash: SecretValue.unsafePlainText(HASH) },
       }),
       new SudoRules({
         rules: [

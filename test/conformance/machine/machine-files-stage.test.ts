@@ -7,6 +7,7 @@ import { program } from '../../../examples/machine-config/main';
 import { IgnitionHost } from '../../judges/machine/ignition-host';
 import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 import { stderrOf } from '../../support/stderr';
 import type { HostConfig } from './host-checks';
 import { checkHost, verifyUnits } from './host-checks';
@@ -20,6 +21,7 @@ describeConformance('the example hosts, written by Ignition', { judges: ['igniti
   const configs = new Map<string, string>();
   beforeAll(() => {
     folder = newFolder();
+    process.env.SSH_PUBLIC_KEY = PUBLIC_KEY;
     process.env.ALTCOS_PASSWORD_HASH =
       '$6$saltsalt$qFmFH.bQmmtXzyBY0s9v7Oicd2z4XSIecDzlB5KiA2/jctKu9YterLp8wwnSq.qc.eoxqOmSuNp2xS0ktL3nh/';
     stderrOf(() => {
@@ -36,6 +38,7 @@ describeConformance('the example hosts, written by Ignition', { judges: ['igniti
   });
   afterAll(() => {
     removeFolder(folder);
+    delete process.env.SSH_PUBLIC_KEY;
     delete process.env.ALTCOS_PASSWORD_HASH;
   });
 

@@ -1,6 +1,7 @@
 /** Addresses that pass between a cluster and the program's own stacks, with real Terraform and the real provider. */
 import { FakeCloud, fakeCloudNeeds, FOLDER_ID } from '../../judges/fake-cloud';
 import { describeConformance } from '../../judges/shared';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 import { StackProject } from './stack-project';
 
 jest.setTimeout(600_000);
@@ -22,7 +23,7 @@ const [master, api, ingress] = ['master', 'api', 'ingress'].map((name) =>
     .getStringAttribute('external_ipv4_address[0].address'));
 new TerraformOutput(addresses, 'reserved', { value: [master, api, ingress].join(' ') });
 
-const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin';
+const key = '${PUBLIC_KEY}';
 const ports = [{ port: 443, targetPort: 30443 }, { port: 80, targetPort: 30080 }];
 const infrastructure = new YandexCloud({
   folderId,

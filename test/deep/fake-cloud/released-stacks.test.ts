@@ -10,18 +10,20 @@ import { checkout } from '../../package/built';
 import { copyLastPrograms, LAST } from '../../released/last-programs';
 import { releasedPath } from '../../released/releases';
 import { textsBelow } from '../../support/folders';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 import { inSequence } from '../../support/steps';
 import type { Sources } from './stack-project';
 import { StackProject } from './stack-project';
 
 jest.setTimeout(900_000);
 
-const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin';
-
-/** A program with an SSH key in place of the placeholder, and without the props that a test adds to running machines. */
+/** A program with an SSH key in place of the placeholder or the example, and without the props that a test adds to running machines. */
 function readProgram(folder: string): Sources {
   const adapt = (text: string): string =>
-    text.replace('= SSH_KEY_PLACEHOLDER', `= '${KEY}'`).replace(/^ *(?:hostnamePrefix|serialConsole): .*,\n/gm, '');
+    text
+      .replace('= SSH_KEY_PLACEHOLDER', `= '${PUBLIC_KEY}'`)
+      .replace(/ssh-ed25519 [^']+/, PUBLIC_KEY)
+      .replace(/^ *(?:hostnamePrefix|serialConsole): .*,\n/gm, '');
   return Object.fromEntries(Object.entries(textsBelow(folder)).map(([path, text]) => [path, adapt(text)]));
 }
 

@@ -16,6 +16,7 @@ import { kvorum } from '../../cli/kvorum';
 import { describeConformance } from '../../judges/shared';
 import { Terraform, terraformNeeds } from '../../judges/terraform';
 import { freshFolder } from '../../support/folders';
+import { PUBLIC_KEY } from '../../deckhouse/keys';
 import { addSamples, BINDINGS } from '../../yandex/bindings';
 
 jest.setTimeout(600_000);
@@ -62,6 +63,7 @@ describeConformance("Yandex Cloud's own provider", needs, () => {
     // The program reads its secrets there.
     const home = jest.spyOn(os, 'homedir').mockReturnValue(folder());
     expect(kvorum('secrets', 'init', join(folder(), '.kvorum/prod')).code).toBe(0);
+    process.env.SSH_PUBLIC_KEY = PUBLIC_KEY;
     const app = new ClusterApp({ outdir: join(folder(), 'cluster/dist') });
     clusterProgram(app);
     app.synth();
