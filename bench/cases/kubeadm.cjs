@@ -29,7 +29,9 @@ function synth(workers, hasInstaller) {
         network: ClusterNetwork.none({ podSubnet: '10.244.0.0/16' }),
       }),
       infrastructure: new ExistingHosts({
-        os: hasInstaller ? MachineOs.debian({ release: '13' }) : MachineOs.altContainer(),
+        os: hasInstaller
+          ? MachineOs.debian({ release: '13' })
+          : MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
         parts: [new TimeSync({ servers: ['ntp.example.org'] })],
         masters: [1, 2, 3].map((i) => ({ name: `master${i}`, address: address(i) })),
         workers: Array.from({ length: workers }, (_, i) => ({ name: `worker${i}`, address: address(i + 10) })),

@@ -148,7 +148,8 @@ export const HAPROXY = {
   }),
   plainCheck: defineFinding('balancer', {
     code: 'KV6030',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'health checks connect to an API server without TLS',
     explanation:
       'An API server speaks only TLS, and answers a plain request with 400. Every server is then marked as down, ' +

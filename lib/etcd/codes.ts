@@ -135,7 +135,8 @@ export const ETCD = {
   }),
   volatileFolder: defineFinding('etcd', {
     code: 'KV4528',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'backups are in a folder that does not survive a reboot',
     explanation:
       '/run and /dev/shm are in memory, and the system cleans /tmp. But a backup is often needed right after ' +

@@ -106,7 +106,7 @@ export class Kubeadm implements IDistribution {
     const plan = this.planOf(context, input);
     const controlPlane = controlPlaneOf(plan);
     throwIfProblems(context.chart, validateCluster(plan, controlPlane));
-    reportCluster(context.chart, plan, controlPlane);
+    reportCluster(context.chart, plan, controlPlane, context.deployed !== undefined);
     addEtcdBackup(context.chart, input, plan.props);
     addPlannedHosts(context.chart, plan);
     const ca = this.props.secrets.kubernetesCa.certificate;

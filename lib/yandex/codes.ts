@@ -81,7 +81,7 @@ export const RESOURCE = {
   }),
   listenerType: defineFinding('yandex', {
     code: 'KV7021',
-    level: 'warning',
+    level: 'error',
     title: 'the address of a listener does not fit the type of its load balancer',
     explanation:
       'An external load balancer has public addresses, and an internal one has addresses of a subnet. The type ' +
@@ -91,7 +91,8 @@ export const RESOURCE = {
   }),
   plainCheck: defineFinding('yandex', {
     code: 'KV7022',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a health check sends plain HTTP to a TLS port',
     explanation:
       'The cloud cannot check with TLS. An API server answers a plain request with 400, so no target is ever ' +
@@ -283,7 +284,8 @@ export const CLOUD = {
   }),
   manyRules: defineFinding('yandex', {
     code: 'KV7122',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a security group exceeds a limit of the cloud',
     explanation:
       'A group can have 50 rules, and a rule 50 networks. The cloud rejects more in the middle of the apply.',
@@ -341,7 +343,8 @@ export const CLOUD = {
   }),
   missingDisk: defineFinding('yandex', {
     code: 'KV7128',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a machine config uses a disk that no stack creates',
     explanation:
       'A master has a boot disk and an etcd disk, and a worker only a boot disk. The setup of a machine that ' +
@@ -351,7 +354,8 @@ export const CLOUD = {
   }),
   noInternet: defineFinding('yandex', {
     code: 'KV7129',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'machines have no route to the Internet',
     explanation:
       'Without a NAT gateway or a public address, a machine cannot download packages, binaries or images. It is ' +
@@ -361,7 +365,8 @@ export const CLOUD = {
   }),
   blockedPodNetwork: defineFinding('yandex', {
     code: 'KV7130',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the traffic of the Pod network does not pass between the machines',
     explanation:
       'Of the Pod traffic from workers, the masters admit only the UDP ports in `podNetworkPorts`, and the cloud has no ' +

@@ -1,5 +1,5 @@
 import { Chart } from 'cdk8s';
-import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster } from 'kvorum';
 import type { MultiMasterClusterProps } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { Cni, Deckhouse, DeckhouseRelease, ModuleConfig, NodeSshAccess, StaticNode } from 'kvorum/deckhouse';
@@ -9,7 +9,7 @@ import { EtcdBackup, EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
 import { freshFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
 
-// Rules that came later than programs which they concern. The platform accepts what they warn of, so such a program is written.
+// Programs that the platform accepts. Those that cannot work are written only with an acknowledgement.
 
 const folder = freshFolder();
 const cni = Cni.cilium();
@@ -39,7 +39,7 @@ const PROGRAMS: Readonly<Record<string, (app: ClusterApp) => unknown>> = {
     new MultiMasterCluster(app, 'other', { replicas: 1, distribution, infrastructure: hosts('10.0.0.10') });
   },
   KV3415: (app) => {
-    const metadata = { name: 'node-manager', annotations: { 'modules.deckhouse.io/allow-disable': 'true' } };
+    const metadata = { name: 'node-manager', annotations: { 'modules.deckhouse.io/allow-disabling': 'true' } };
     return new ModuleConfig(cluster(app), 'off', { metadata, spec: { enabled: false } });
   },
   KV3426: (app) =>
@@ -71,9 +71,24 @@ const PROGRAMS: Readonly<Record<string, (app: ClusterApp) => unknown>> = {
     }),
 };
 
-it.each(Object.entries(PROGRAMS))('%s is a warning, and the program is written', (code, program) => {
+const ERRORS = ['KV3426', 'KV3510', 'KV3512', 'KV3513', 'KV4528'];
+const WARNINGS = Object.keys(PROGRAMS).filter((code) => !ERRORS.includes(code));
+
+function appOf(code: string): ClusterApp {
   const app = new ClusterApp({ outdir: `${folder()}/dist`, kvorumOutdir: `${folder()}/files` });
-  program(app);
+  PROGRAMS[code](app);
+  return app;
+}
+
+it.each(ERRORS)('%s is an error until it is acknowledged', (code) => {
+  const app = appOf(code);
+  stderrOf(() => expect(() => app.synth()).toThrow(`${code} [`));
+  Findings.of(app).acknowledge(code, 'the program does not see everything');
+  expect(stderrOf(() => app.synth())).not.toContain(code);
+});
+
+it.each(WARNINGS)('%s is a warning, and the program is written', (code) => {
+  const app = appOf(code);
   expect(stderrOf(() => app.synth())).toContain(`warning ${code} [`);
 });
 

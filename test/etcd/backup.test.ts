@@ -211,10 +211,10 @@ describe('EtcdBackup', () => {
     expect(save({ ipFamily: 'IPv6' })).toContain('--endpoints=https://[$(HOST_IP)]:2379');
   });
 
-  it.each(['/run/etcd', '/tmp', '/dev/shm/backups', '/var/run/x'])('warns about backups in %s', (hostPath) => {
+  it.each(['/run/etcd', '/tmp', '/dev/shm/backups', '/var/run/x'])('rejects backups in %s', (hostPath) => {
     const app = ClusterApp.forTesting();
     const backup = new EtcdBackup(new Chart(app, 'etcd'), 'etcd-backup', { ...PROPS, hostPath });
-    expect(stderrOf(() => app.synth())).toContain('KV4528 [etcd/etcd-backup hostPath]');
+    expect(() => app.synth()).toThrow('KV4528 [etcd/etcd-backup hostPath]');
     Findings.of(backup).acknowledge('KV4528', 'another program takes them away at once');
     expect(stderrOf(() => app.synth())).not.toContain('KV4528');
   });

@@ -88,7 +88,7 @@ it.each(
     ['a.yaml', KUBEADM, '2h', '2', 'error KV1203 10:16'],
     ['a.yaml', KUBEADM, 'v1beta3', 'v1beta4', 'error KV1203 8:3'],
     ['a.yaml', KUBEADM, 'podSubnet', 'podSubnets', 'warning KV6950 6:3'],
-    ['a.yaml', KUBEADM, 'mountPath: /etc/audit', 'mountPath: /etc/aud', 'warning KV6951 9:24'],
+    ['a.yaml', KUBEADM, 'mountPath: /etc/audit', 'mountPath: /etc/aud', 'error KV6951 9:24'],
     ['a.yaml', KUBEADM, '10.244', '10.100', 'error KV6604 6:14'],
     ['a.yaml', KUBEADM, 'event-ttl: 2h', 'anonymous-auth: "false"', 'warning KV6606 10:21'],
     ['a.yaml', KUBEADM, 'networking', 'featureGates: { Nope: true }\nnetworking', 'error KV6616 5:23'],
@@ -110,7 +110,7 @@ it.each(
     ['a.yaml', MANAGER, 'false', 'true', 'warning KV6632 9:7'],
     ['a.yaml', KUBELET, 'maxPods', 'maxPod', 'warning KV6950 3:1'],
     ['a.yaml', KUBELET, 'maxPods', 'imageGCLowThresholdPercent', 'warning KV6625 2:7'],
-    ['a.cfg', HAPROXY, ' check-ssl', '', 'warning KV6030 9:1'],
+    ['a.cfg', HAPROXY, ' check-ssl', '', 'error KV6030 9:1'],
     ['a.yaml', GROUP, 'deckhouse', 'Deckhouse', 'error KV9003 1:13'],
     ['a.yaml', GROUP, 'NodeGroup', 'Nodegroup', 'error KV1204 2:7'],
     ['a.yaml', GROUP, 'NodeGroup', 'NodeGroup.', 'error KV1204 2:7'],
@@ -331,14 +331,14 @@ describe.each([
 it.each([
   ['1.77.9', false],
   ['1.77.5', true],
-])('accepts a setting of a patch release in %s; with a warning: %s', (release, hasWarning) => {
+])('a setting of a patch release in %s is rejected: %s', (release, isRejected) => {
   const text = `apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata: { name: cni-cilium }
 spec: { enabled: true, version: 1, settings: { ipv4OptionsGuard: { mode: Enforce } } }
 `;
   const { code, err } = check({ 'a.yaml': text }, '--deckhouse', release);
-  expect([code, err.includes('KV3435')]).toEqual([0, hasWarning]);
+  expect([code, err.includes('KV3435')]).toEqual([Number(isRejected), isRejected]);
 });
 
 // A quick search decides whether an object is looked at field by field.

@@ -161,7 +161,7 @@ const FAULTS: readonly (readonly [string, string, Texts, Texts, Texts])[] = [
   ],
   [
     'a StaticInstance is in the Pod network',
-    'warning KV3510 d.yaml',
+    'error KV3510 d.yaml',
     {},
     { 'd.yaml': deckhouse('10.244.0.10') },
     { 'd.yaml': deckhouse('10.7.0.10') },

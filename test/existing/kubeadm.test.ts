@@ -69,8 +69,8 @@ describe('a kubeadm file', () => {
   });
 
   it.each([
-    ['listen-client-urls', 'https://127.0.0.1:2379,https://10.0.0.11:2379', '10.0.0.5', ['warning KV6636']],
-    ['listen-metrics-urls', 'http://[fd00::11]:2381', '10.0.0.5', ['warning KV6636']],
+    ['listen-client-urls', 'https://127.0.0.1:2379,https://10.0.0.11:2379', '10.0.0.5', ['error KV6636']],
+    ['listen-metrics-urls', 'http://[fd00::11]:2381', '10.0.0.5', ['error KV6636']],
     ['listen-metrics-urls', 'http://0.0.0.0:2381,http://[::1]:2381', '10.0.0.5', []],
     ['listen-client-urls', 'https://10.0.0.11:2379', '', []],
   ])('with --%s=%s and the endpoint "%s" has %j', (name, value, controlPlaneEndpoint, expected) => {

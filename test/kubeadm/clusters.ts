@@ -1,4 +1,6 @@
-import { ExistingHosts, MultiMasterCluster } from 'kvorum';
+import { existsSync } from 'node:fs';
+
+import { ExistingHosts, Findings, MultiMasterCluster } from 'kvorum';
 import type { ClusterApp, ExistingHostsProps, MultiMasterClusterProps } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
@@ -23,9 +25,17 @@ export const MASTERS = masters(3);
 export const WORKERS = [{ name: 'worker01', address: '10.150.0.171' }];
 export const ENDPOINT = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
 
+const bootstrapping = new WeakSet<object>();
+
+/** Lets a cluster keep `phase: 'bootstrap'` once it is in a lock, so that a test changes only its own subject. */
+export function keepBootstrapping(app: ClusterApp, cluster: MultiMasterCluster): void {
+  if (bootstrapping.has(cluster.distribution) && app.lockFile !== undefined && existsSync(app.lockFile))
+    Findings.of(cluster).acknowledge('KV6607', 'the test is about another change');
+}
+
 /** The distribution of a cluster that is yet to be made, with changes. */
 export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
-  return new Kubeadm({
+  const distribution = new Kubeadm({
     kubernetesVersion: KubernetesVersion.of('1.36.3'),
     phase: 'bootstrap',
     secrets: ClusterSecrets.fromDirectory('secrets/lab'),
@@ -35,6 +45,8 @@ export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
     drainWatches: false,
     ...change,
   });
+  if ({ phase: 'bootstrap', ...change }.phase === 'bootstrap') bootstrapping.add(distribution);
+  return distribution;
 }
 
 /** Hosts with all that a cluster needs, with changes. */
@@ -57,5 +69,13 @@ export function lab(
   id = 'lab',
 ): MultiMasterCluster {
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
-  return new MultiMasterCluster(app, id, { replicas: 3, distribution, infrastructure: hosts(), endpoint, ...change });
+  const cluster = new MultiMasterCluster(app, id, {
+    replicas: 3,
+    distribution,
+    infrastructure: hosts(),
+    endpoint,
+    ...change,
+  });
+  keepBootstrapping(app, cluster);
+  return cluster;
 }

@@ -13,6 +13,8 @@ import {
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
+import { keepBootstrapping, kubeadm } from './clusters';
+
 /** Three masters and a worker on Debian 13, at the addresses of the stock lab. */
 export function debianCluster(
   app: ClusterApp,
@@ -28,16 +30,14 @@ export function debianCluster(
     subnet: '10.77.0.0/24',
     virtualIp: '10.77.0.100',
   } as const;
-  return new MultiMasterCluster(app, 'lab', {
+  const cluster = new MultiMasterCluster(app, 'lab', {
     replicas,
-    distribution: new Kubeadm({
+    distribution: kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
-      phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('secrets'),
       programs: KubernetesPrograms.release(),
       runtime: ContainerRuntime.containerdPackage(),
       network: ClusterNetwork.flannel(),
-      drainWatches: false,
       ...props,
     }),
     infrastructure: new ExistingHosts({
@@ -51,4 +51,6 @@ export function debianCluster(
       public: new KeepalivedEndpoint({ ...api, ...virtualAddress, ...place }),
     }),
   });
+  keepBootstrapping(app, cluster);
+  return cluster;
 }

@@ -111,9 +111,9 @@ describe('a kubeadm cluster on hosts without Ignition', () => {
     ['10.0.0.10', 3, 1],
     ['0.0.0.0', 3, 0],
     ['10.0.0.10', 1, 0],
-  ] as const)('with --bind-address=%s and %d masters has %d warnings', (address, replicas, count) => {
+  ] as const)('with --bind-address=%s and %d masters has %d errors', (address, replicas, count) => {
     const app = ClusterApp.forTesting();
-    filesOf(byHand({ scheduler: { extraArgs: { 'bind-address': address } } }, { replicas }), app);
+    byHand({ scheduler: { extraArgs: { 'bind-address': address } } }, { replicas })(app);
     expect(foundOf(app, 'KV6636')).toHaveLength(count);
   });
 });

@@ -16,7 +16,7 @@ import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
 import { ofKubeadm } from '../cluster/deployed-programs';
 import { freshFolder, modeOf } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { hosts, WORKERS } from './clusters';
+import { hosts, OWN_IMAGE, WORKERS } from './clusters';
 
 const folder = freshFolder();
 silentStderr();
@@ -26,7 +26,10 @@ jest.replaceProperty(ProcessWrites, 'isKept', false);
 type Props = Partial<KubeadmProps>;
 
 function program(props: Props = {}, worker: Partial<ExistingWorker> = {}): Program {
-  const machines = { os: MachineOs.flatcar({ release: '4230.2.0' }), workers: [{ ...WORKERS[0]!, ...worker }] };
+  const machines = {
+    os: MachineOs.flatcar({ release: '4230.2.0', contains: { ...OWN_IMAGE, crio: true, cniPlugins: '/opt/cni/bin' } }),
+    workers: [{ ...WORKERS[0]!, ...worker }],
+  };
   return (app) => ofKubeadm(3, props, [], { audit: AuditPolicy.recommended(), infrastructure: hosts(machines) })(app);
 }
 

@@ -14,7 +14,7 @@ function codes(network: ClusterNetwork, more = {}): readonly string[] {
   const app = ClusterApp.forTesting();
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage(), ...more });
   lab(app, kubeadm({ network }), { endpoint, runbooks: false });
-  return findingsOf(app).flatMap(({ code }) => (code.startsWith('KV666') ? code : []));
+  return findingsOf(app).flatMap(({ code }) => (/^KV66(?:6|11)/.test(code) ? code : []));
 }
 
 const object = (kind: string, fields: object) => ({ apiVersion: 'v1', kind, metadata: { name: 'one' }, ...fields });
@@ -23,8 +23,8 @@ it.each<[string, (subnet: string) => object]>([
   ['Cilium', (subnet) => object('ConfigMap', { data: { 'cluster-pool-ipv4-cidr': subnet } })],
   ['Calico', (subnet) => calicoNode({ CALICO_IPV4POOL_CIDR: subnet })],
   ["Calico's operator", (cidr) => installation({ ipPools: [{ cidr }] })],
-])('a manifest of %s gets a warning for another subnet', (_, make) => {
-  expect(codes(networkOf(make('10.0.0.0/8')))).toEqual(['KV6663']);
+])('a manifest of %s is rejected with another subnet', (_, make) => {
+  expect(codes(networkOf(make('10.0.0.0/8')))).toEqual(['KV6611']);
   expect(codes(networkOf(make('10.244.0.0/16')))).toEqual([]);
 });
 
@@ -32,10 +32,10 @@ it("Calico's operator may have smaller pools, and those of IPv6", () => {
   expect(codes(networkOf(installation({ ipPools: [{ cidr: '10.244.0.0/17' }, { cidr: 'fd00::/48' }] })))).toEqual([]);
 });
 
-it("a chart gets the warning about the operator's pool, too", () => {
+it("a chart is rejected for the operator's pool, too", () => {
   const chart = Testing.chart();
   new ApiObject(chart, 'calico', installation({ ipPools: [{ cidr: '192.168.0.0/16' }] }));
-  expect(codes(ClusterNetwork.chart(chart, { podSubnet: '10.244.0.0/16' }))).toEqual(['KV6663']);
+  expect(codes(ClusterNetwork.chart(chart, { podSubnet: '10.244.0.0/16' }))).toEqual(['KV6611']);
 });
 
 it('a manifest gets a warning for a Secret with data', () => {

@@ -2,9 +2,10 @@ import { ClusterApp } from 'kvorum';
 import type { MultiMasterCluster, MultiMasterClusterProps } from 'kvorum';
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { Hypervisor, LibvirtHostsProps } from 'kvorum/libvirt';
+import { MachineOs } from 'kvorum/machine';
 
 import { machines } from '../../examples/kubeadm-libvirt/main';
-import { kubeadm, lab } from '../kubeadm/clusters';
+import { kubeadm, lab, OWN_IMAGE } from '../kubeadm/clusters';
 
 export type Props = Partial<LibvirtHostsProps>;
 
@@ -32,7 +33,8 @@ export function clusterOf(
   more: Partial<MultiMasterClusterProps> = {},
   app = ClusterApp.forTesting(),
 ): MultiMasterCluster {
-  return lab(app, kubeadm(), { infrastructure: new LibvirtHosts({ ...machines, ...changes }), ...more });
+  const os = MachineOs.altContainer({ contains: OWN_IMAGE });
+  return lab(app, kubeadm(), { infrastructure: new LibvirtHosts({ ...machines, os, ...changes }), ...more });
 }
 
 /** The files of a cluster, by their paths in its folder. */

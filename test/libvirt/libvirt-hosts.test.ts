@@ -8,7 +8,7 @@ import type { Hypervisor } from 'kvorum/libvirt';
 import { BlockDevice, DataDisk, MachineOs } from 'kvorum/machine';
 
 import { laptop, machines } from '../../examples/kubeadm-libvirt/main';
-import { ENDPOINT, hosts, kubeadm } from '../kubeadm/clusters';
+import { ENDPOINT, hosts, kubeadm, OWN_IMAGE } from '../kubeadm/clusters';
 import { cloudCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { codeAndProperty, codesOf, refusals, sentence } from '../support/errors';
 import { findingsOf } from '../support/findings';
@@ -56,7 +56,15 @@ describe('hosts', () => {
 
   it("with Flatcar get their config under Flatcar's name, and their disk where containerd needs it", () => {
     const distribution = kubeadm({ runtime: ContainerRuntime.containerd({ version: '1.7.20' }) });
-    const cluster = clusterOf({ os: MachineOs.flatcar({ release: '3815.2.0' }) }, { distribution, runbooks: false });
+    const cluster = clusterOf(
+      {
+        os: MachineOs.flatcar({
+          release: '3815.2.0',
+          contains: { ...OWN_IMAGE, containerd: true, cniPlugins: '/opt/cni/bin' },
+        }),
+      },
+      { distribution, runbooks: false },
+    );
     expect(filesOf(cluster)['libvirt/worker01.xml']).toContain("name='opt/org.flatcar-linux/config'");
     expect(cluster.machine('worker01').toButane().storage?.filesystems).toMatchObject([
       { path: '/var/lib/containerd' },
@@ -198,7 +206,18 @@ it('only a system without a serial console, or with the boot loader of a cloud i
     / (console|screenshot) lab-master01/.exec(files['BOOT.md']!)?.[1],
   ];
   expect(screenOf(filesOf(clusterOf()))).toEqual([true, 'screenshot']);
-  expect(screenOf(filesOf(clusterOf({ os: MachineOs.flatcar({ release: '4593.2.5' }) })))).toEqual([false, 'console']);
+  expect(
+    screenOf(
+      filesOf(
+        clusterOf({
+          os: MachineOs.flatcar({
+            release: '4593.2.5',
+            contains: { ...OWN_IMAGE, crio: true, cniPlugins: '/opt/cni/bin' },
+          }),
+        }),
+      ),
+    ),
+  ).toEqual([false, 'console']);
   expect(screenOf(filesOf(cloudCluster(ClusterApp.forTesting(), new LibvirtHosts(ON_LIBVIRT))))).toEqual([
     true,
     'console',

@@ -9,7 +9,7 @@ import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
-import { ENDPOINT, kubeadm } from '../kubeadm/clusters';
+import { ENDPOINT, keepBootstrapping, kubeadm } from '../kubeadm/clusters';
 
 export const DEBIAN = MachineOs.debian({ release: '13' });
 export const SSH_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f ops';
@@ -57,5 +57,6 @@ export function cloudCluster(
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.packages() });
   const cluster = new MultiMasterCluster(app, id, { replicas: 3, distribution, infrastructure, endpoint, ...more });
   Findings.of(cluster).acknowledge('KV5764', 'the installer needs sudo');
+  keepBootstrapping(app, cluster);
   return cluster;
 }

@@ -4,7 +4,8 @@ import { defineFinding } from '../../core/errors/finding-type';
 export const BALANCER_FILE = {
   helloInTls: defineFinding('balancer', {
     code: 'KV6031',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'health checks send an SSL hello inside a TLS connection',
     explanation:
       'With `check-ssl`, the API server gets the hello of `option ssl-hello-chk` as an invalid request. Every such server is marked as down.',
@@ -38,7 +39,8 @@ export const BALANCER_FILE = {
   }),
   invalidAddress: defineFinding('balancer', {
     code: 'KV6117',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a virtual address or a peer of keepalived is not a valid IP address',
     explanation:
       'keepalived logs the line and runs without the address, or with a prefix of one address. It does not resolve names.',
@@ -47,7 +49,8 @@ export const BALANCER_FILE = {
   }),
   strictMode: defineFinding('balancer', {
     code: 'KV6118',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'strict mode makes the virtual address unreachable',
     explanation:
       'With `vrrp_strict`, keepalived adds firewall rules that drop packets to the virtual address. `accept` prevents that only in VRRP 3.',

@@ -2,6 +2,7 @@ import type { IConstruct } from 'constructs';
 
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
+import { asWarning, isAcknowledgeable } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
 import { configurationAdvice, servesApi } from '../haproxy/advice';
@@ -24,7 +25,7 @@ const TOLERATED: readonly FindingType[] = [
 
 /** Adjusts a diagnostic for a configuration that is in use: it becomes a warning if the program still runs. */
 export function asInUse(found: Diagnostic): Diagnostic {
-  return TOLERATED.includes(found.type) ? { ...found, type: { ...found.type, level: 'warning' } } : found;
+  return TOLERATED.includes(found.type) ? { ...found, type: asWarning(found.type) } : found;
 }
 
 /** The problems and the advice for an haproxy configuration that is in use, without what is only a matter of style. */
@@ -39,15 +40,15 @@ export function validateInUse(props: HaproxyProps): readonly Diagnostic[] {
   });
 }
 
-/** Returns the problems that stop a configuration from working. */
+/** Returns the problems that stop a configuration from working, and that cannot be acknowledged. */
 export function validateFatal(problems: readonly Diagnostic[]): readonly Diagnostic[] {
-  return problems.filter((one) => asInUse(one).type.level === 'error');
+  return problems.filter((one) => !isAcknowledgeable(asInUse(one).type));
 }
 
-/** Reports the other problems as synth warnings. */
+/** Reports the other problems to the synth. */
 export function reportTolerated(scope: IConstruct, problems: readonly Diagnostic[]): void {
   for (const { type, details } of problems) {
-    if (type.level === 'warning') Findings.of(scope).report(type, details);
+    if (isAcknowledgeable(type)) Findings.of(scope).report(type, details);
     else
       Findings.of(scope).report(BALANCER_FILE.tolerated, { ...details, message: `${details.message} (${type.code})` });
   }

@@ -25,8 +25,8 @@ export interface FindingType {
   /** Where the rule comes from: a schema, a webhook, measured behaviour, or our own advice. */
   readonly source: string;
   /**
-   * Whether the rule is only our advice, and the platform would accept the input. Such errors can be acknowledged, like
-   * every warning. Errors that the platform enforces cannot.
+   * Whether the platform would accept the input, or the program cannot see everything that decides it. Such errors can
+   * be acknowledged, like every warning. Errors that the platform enforces cannot.
    *
    * @default false for an error; a warning is always advice
    */
@@ -104,6 +104,11 @@ export function defineFinding(module: string, type: FindingType): FindingType {
   const frozen = Object.freeze(Object.defineProperty(type, DEFINED, { value: true }));
   kinds.set(type.code, frozen);
   return frozen;
+}
+
+/** The same code as a warning, for a case in which the problem does no harm yet. One acknowledgement covers both. */
+export function asWarning(type: FindingType): FindingType {
+  return Object.freeze(Object.defineProperty({ ...type, level: 'warning' as const }, DEFINED, { value: true }));
 }
 
 /** Whether a type uses a library code but was not defined by any copy of the library. */

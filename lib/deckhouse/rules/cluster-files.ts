@@ -226,7 +226,8 @@ export const NODES_HAVE_ROOM_FOR_PODS = objectRule(
 export const POD_NETWORK_HAS_ROOM_FOR_NODES = treeRule(
   {
     code: 'KV3707',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the Pod network is too small for the planned number of nodes',
     explanation:
       'Each node takes a network of length podSubnetNodeCIDRPrefix out of podSubnetCIDR. Nodes beyond ' +

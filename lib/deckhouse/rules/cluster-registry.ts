@@ -183,7 +183,7 @@ export const REGISTRY_FITS_THE_CLUSTER = treeRule(
 export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
   {
     code: 'KV3719',
-    level: 'warning',
+    level: 'error',
     title: 'the ModuleConfig deckhouse has no settings',
     explanation: 'An admission policy rejects every write of such an object, and dhctl can crash on it.',
     fix: 'add version: 1 and a setting, such as logLevel: Info',

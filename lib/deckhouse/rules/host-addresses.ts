@@ -66,7 +66,8 @@ function reportHosts(
 export const HOSTS_ARE_OUTSIDE_OF_PODS = treeRule(
   {
     code: 'KV3510',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a host address is inside the Pod or Service network',
     explanation:
       'Traffic to such a host ends at a Pod or a Service. Before it installs, dhctl checks only the networks of ' +
@@ -113,7 +114,8 @@ export const HOSTS_ARE_IN_INTERNAL_NETWORKS = treeRule(
 export const HOSTS_HAVE_ADDRESSES_OF_HOSTS = treeRule(
   {
     code: 'KV3512',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a host has the address of a network or its broadcast address',
     explanation: 'The first and the last address of a network belong to no host.',
     fix: 'correct the address of the host, or internalNetworkCIDRs',
@@ -142,7 +144,8 @@ function internalNetworks(tree: RenderedTree): readonly Cidr[] {
 export const INSTANCES_HAVE_ADDRESSES_OF_HOSTS = objectRule<StaticInstanceBody>(
   {
     code: 'KV3513',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a StaticInstance has an address that no host can have',
     explanation:
       'Loopback, link-local, multicast and reserved addresses lead to no other machine: the cluster would try to log in to ' +

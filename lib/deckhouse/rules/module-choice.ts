@@ -51,7 +51,8 @@ export const SWITCHING_OFF_IS_CONFIRMED = objectRule<OwnModuleConfig>(
 export const CONFIRMATION_FITS_THE_RELEASE = objectRule<OwnModuleConfig>(
   {
     code: 'KV3436',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the annotation that confirms disabling a module has another name in this release',
     explanation:
       'A patch of December 2024 renamed allow-disable to allow-disabling. With the wrong name, Deckhouse rejects the change.',
@@ -131,7 +132,8 @@ export const MODULE_NAME_IS_MEANT = objectRule<OwnModuleConfig>(
 export const ONE_CNI = treeRule(
   {
     code: 'KV3426',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'two CNI modules are switched on',
     explanation: 'Both set up the network of the same Pods. Nodes then have the interfaces and routes of either.',
     fix: 'switch on one of cni-cilium, cni-flannel and cni-simple-bridge',

@@ -12,8 +12,7 @@ import type { ModuleConfigFields } from './engine/rendered-tree';
 import type { ObjectRule, Report, RuleText } from './engine/rule';
 import { objectRule } from './engine/rule';
 
-// What Deckhouse's validator rejects in settings that match our schemas. These are warnings, because released programs
-// with such settings must still synthesize.
+// What Deckhouse's validator rejects in settings that match our schemas.
 
 /** A rule over the settings of one module. Deckhouse does not validate those of a disabled module. */
 function settingsRule<T>(
@@ -22,7 +21,7 @@ function settingsRule<T>(
   check: (settings: T, report: Report, release: DeckhouseRelease) => void,
 ): ObjectRule {
   return objectRule<ModuleConfigFields>(
-    { ...text, level: 'warning', source: `the schema of the module ${module}` },
+    { ...text, level: 'error', source: `the schema of the module ${module}` },
     ['ModuleConfig'],
     ({ name, fields: { spec }, release }, report) => {
       if (name !== module || spec?.enabled === false) return;
@@ -140,10 +139,12 @@ const PATCH_SETTINGS: readonly (readonly [module: TypedModule, setting: string, 
 export const PATCH_HAS_THE_SETTING = objectRule<ModuleConfigFields>(
   {
     code: 'KV3435',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a setting needs a later patch release',
     explanation:
-      'The named patch rejects the setting. A running cluster may have updated to a later patch since its installation.',
+      'The named patch rejects the setting. For a cluster in the lock this is a warning, because it may have updated to a ' +
+      'later patch since its installation.',
     fix: 'name a patch that has the setting, or leave the setting out',
     source: "Deckhouse's changelogs",
   },

@@ -78,10 +78,12 @@ export const NETWORKS_AGREE = treeRule(
 export const NETWORKS_ARE_SET_ONCE = treeRule(
   {
     code: 'KV3734',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a network is set in both ClusterConfiguration and control-plane-manager',
     explanation:
-      'That is a step of the migration of a running cluster, but dhctl does not install a new one from such a file.',
+      'dhctl does not install a cluster from such a file. For a cluster in the lock this is a warning, because it is a step of ' +
+      'the migration.',
     fix: 'remove the field from ClusterConfiguration: `install` of Deckhouse',
     source: 'dhctl 1.78',
   },

@@ -3,6 +3,7 @@ import type { IConstruct } from 'constructs';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
+import { asWarning } from '../../core/errors/finding-type';
 import { Findings, isAcknowledged, isSubjectAcknowledged } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { isError, isUnresolved } from '../../core/schema/check-schema';
@@ -18,6 +19,8 @@ import { renderedObjectOf } from './engine/object-of-construct';
 import { objectView } from './engine/object-view';
 import type { RenderedObject } from './engine/rendered-object';
 import { RenderedTree } from './engine/rendered-tree';
+import { PATCH_HAS_THE_SETTING } from './module-settings';
+import { NETWORKS_ARE_SET_ONCE } from './releases';
 
 /** An object whose fields have their own schema. */
 interface Checked {
@@ -64,6 +67,9 @@ interface ClusterObjects {
   readonly faulty: AnyObject[];
 }
 
+/** Problems that stop an installation, but that a running cluster can have. */
+const FATAL_IF_NEW = [PATCH_HAS_THE_SETTING.finding, NETWORKS_ARE_SET_ONCE.finding];
+
 function evaluateTree(root: IConstruct): readonly Finding[] {
   const findings: Finding[] = [];
   const constructs = root.node.findAll();
@@ -89,7 +95,11 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     const others = isGuessed ? allNames() : namesOf(faulty);
     findings.push(...applyTreeRules(new RenderedTree(cluster, sound, factsOf(cluster), others)));
   }
-  return findings;
+  return findings.map((finding) =>
+    FATAL_IF_NEW.includes(finding.type) && factsOf(clusters.of(finding.scope)).isDeployed === true
+      ? { ...finding, type: asWarning(finding.type) }
+      : finding,
+  );
 }
 
 /** For what a patch adds, the code alone is enough. Constructors require the subject. */

@@ -6,7 +6,9 @@ import { PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE } from '../../deckhouse
 import { REGISTRY_FITS_THE_CLUSTER } from '../../deckhouse/rules/cluster-registry';
 import { STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI } from '../../deckhouse/rules/cni';
 import { LOSS_IS_MEANT, SWITCHING_OFF_IS_CONFIRMED } from '../../deckhouse/rules/module-choice';
+import { PATCH_HAS_THE_SETTING } from '../../deckhouse/rules/module-settings';
 import { CONVERGER_IS_LEFT_TO_RUNBOOKS, ENCRYPTION_IS_MEANT } from '../../deckhouse/rules/modules';
+import { NETWORKS_ARE_SET_ONCE } from '../../deckhouse/rules/releases';
 import { KEY_IS_NOT_IN_THE_PROGRAM } from '../../deckhouse/rules/yandex/configuration';
 import { EXISTING } from '../codes';
 import { missingObjects } from '../deckhouse-object';
@@ -19,7 +21,7 @@ import type { FilePlace } from '../source-text';
 const ONLY_FOR_FILES = [
   ...[KEY_IS_NOT_IN_THE_PROGRAM, CONVERGER_IS_LEFT_TO_RUNBOOKS],
   ...[PROVIDER_IS_CONFIGURED, PROVIDER_IS_IN_THE_FILE, REGISTRY_FITS_THE_CLUSTER],
-  ...[STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI],
+  ...[STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI, PATCH_HAS_THE_SETTING, NETWORKS_ARE_SET_ONCE],
   ...[SWITCHING_OFF_IS_CONFIRMED, LOSS_IS_MEANT, ENCRYPTION_IS_MEANT],
 ].map(({ finding }) => finding.code);
 

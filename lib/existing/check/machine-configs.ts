@@ -26,14 +26,12 @@ export function validateMachineConfig(
     const [start, end] = indices![1]!;
     file.hide({ start, end });
   }
-  const problems = report.entries.map(
-    ({ type, level, message, path, line = 1, column = 1 }): Diagnostic<FilePlace> => ({
-      type: { ...type, level: level === 'error' ? 'error' : 'warning' },
-      details: { message, ...(path !== '' && { property: path }) },
-      file,
-      span: file.wordAt(line, column),
-    }),
-  );
+  const problems = report.entries.map(({ type, message, path, line = 1, column = 1 }): Diagnostic<FilePlace> => ({
+    type,
+    details: { message, ...(path !== '' && { property: path }) },
+    file,
+    span: file.wordAt(line, column),
+  }));
   if (failure === undefined || report.isFatal) return problems;
   return [...problems, { type: EXISTING.syntax, details: { message: failure }, file, span: file.wordAt(1, 1) }];
 }

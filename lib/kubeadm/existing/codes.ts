@@ -30,7 +30,8 @@ export const KUBEADM_FILE = {
   }),
   notMounted: defineFinding('kubeadm', {
     code: 'KV6951',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a flag names a file that is not mounted into the Pod',
     explanation:
       'A component sees only its own volumes. Unless a patch mounts the file, the component exits at startup.',

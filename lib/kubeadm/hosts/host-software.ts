@@ -10,7 +10,7 @@ import type { FilledKubeadmProps } from '../props/kubeadm-props';
 import type { ImageNeed } from './image-needs';
 import { imageNeeds } from './image-needs';
 
-/** Warnings about software that the program expects in the host images, but that they do not contain. */
+/** Reports software that the program expects in the host images, but that they do not contain. */
 export function imageAdvice(plan: ClusterPlan): readonly Diagnostic[] {
   const all = [...imageNeeds(plan)].flatMap(([os, needs]) => {
     if (os.contains.kubernetes !== ALT_CONTENTS.kubernetes) return needs.flatMap((need) => validateNeed(need, os));
@@ -78,7 +78,7 @@ export function containerdAdvice({
   return [problem(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];
 }
 
-/** Warns about hosts on which CRI-O would not find the filesystem for its btrfs driver. */
+/** Reports hosts on which CRI-O would not find the filesystem for its btrfs driver. */
 export function btrfsAdvice(
   { runtime: { _source } }: FilledKubeadmProps,
   machines: readonly MachineConfig[],

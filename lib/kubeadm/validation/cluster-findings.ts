@@ -3,6 +3,7 @@ import type { Construct, IConstruct } from 'constructs';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { Finding } from '../../core/errors/finding';
+import { asWarning } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { MachineConfig } from '../../machine/config/machine-config';
@@ -28,9 +29,14 @@ import { findRejectedJobs, hardeningAdvice } from './validate-hardening';
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
 /** Reports findings that need the complete program, and settings that are only correct temporarily. */
-export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }: ControlPlane): void {
+export function reportCluster(
+  chart: Construct,
+  plan: ClusterPlan,
+  { apiServer }: ControlPlane,
+  isDeployed: boolean,
+): void {
   if (plan.props.phase === 'bootstrap') {
-    Findings.of(chart).report(CLUSTER.bootstrap, {
+    Findings.of(chart).report(isDeployed ? CLUSTER.bootstrap : asWarning(CLUSTER.bootstrap), {
       message: `${plan.firstMaster.name} creates a new cluster ${usesInstaller(plan) ? 'when apply.sh runs' : 'on its first boot'}`,
       property: 'distribution.phase',
       given: 'bootstrap',

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { Cidr } from '../../core/values/ip';
+import { CLUSTER } from '../facts/codes/cluster';
 import { SOFTWARE } from '../facts/codes/software';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { calicoSettings } from '../props/network/calico';
@@ -9,14 +10,14 @@ import { validateNetworkObjects } from '../props/network/validate-objects';
 
 const AT = 'distribution.network';
 
-/** Warns about the objects of a Pod network. `ClusterNetwork.chart` has already rejected some of these problems. */
+/** Checks the objects of a Pod network. `ClusterNetwork.chart` has already rejected some of these problems. */
 export function podNetworkAdvice(plan: ClusterPlan): readonly Diagnostic[] {
   const { network } = plan.props;
   if (network.podSubnet === undefined) return [];
   return [
     ...validateNetworkObjects(networkObjects(network), network.podSubnet, {
       secret: [SOFTWARE.secretInManifest, AT],
-      subnet: [SOFTWARE.otherPool, `${AT}.podSubnet`],
+      subnet: [CLUSTER.otherPodSubnet, `${AT}.podSubnet`],
     }),
     ...calicoAdvice(plan, network.podSubnet),
   ];
@@ -28,7 +29,7 @@ function calicoAdvice({ props, input }: ClusterPlan, podSubnet: string): readonl
   const problems = calico.pools
     .filter((pool) => !isInside(pool, podSubnet))
     .map((pool) =>
-      problem(SOFTWARE.otherPool, `${AT}.podSubnet`, `Calico's operator has the pool ${pool}`, {
+      problem(CLUSTER.otherPodSubnet, `${AT}.podSubnet`, `Calico's operator has the pool ${pool}`, {
         given: podSubnet,
         allowed: `a network that contains ${pool}`,
       }),

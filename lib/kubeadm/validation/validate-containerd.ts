@@ -92,7 +92,7 @@ function validatePluginNames(
   return [problem(CLUSTER.containerdSettings, `${at}.config.plugins`, message, more)];
 }
 
-/** Warns about the program's own containerd files that would be overwritten, be ignored, or discard our settings. */
+/** Reports the program's own containerd files that would be overwritten, be ignored, or discard our settings. */
 export function containerdFileAdvice(plan: ClusterPlan, machines: readonly MachineConfig[]): readonly Diagnostic[] {
   const { runtime } = plan.props;
   if (runtime._source.type === 'crio') return [];

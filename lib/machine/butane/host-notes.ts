@@ -7,21 +7,21 @@ import { isExperimental } from '../schema/versions';
 import type { ConfigObject } from '../value';
 import { isEmptyValue, objectOf, objectsOf, stringValueOf } from '../value';
 import { hasLuksMethod } from './check-boot-device';
-import { note } from './notes';
+import { fatalNote, note } from './notes';
 
-const MOUNT_NAME = note(
+const MOUNT_NAME = fatalNote(
   'KV5257',
   'systemd refuses a mount whose unit is not named after its path',
   'The name of a mount unit must be its path, escaped with systemd-escape --path. With any other name the unit is not loaded.',
   'name the unit after Where=',
 );
-const NOTHING_ENCRYPTED = note(
+const NOTHING_ENCRYPTED = fatalNote(
   'KV5258',
   'nothing is encrypted, because no unlock method is set',
   'Butane makes a LUKS device only when tang, tpm2 or cex is set. Since fcos 1.7.0 it is an error.',
   'set tpm2, tang or cex',
 );
-const OLD_OEM_PATH = note(
+const OLD_OEM_PATH = fatalNote(
   'KV5259',
   'nothing can be written here: the path is in the read-only /usr',
   'The OEM partition of Flatcar is mounted at /oem. The first boot fails if a file is written below the old path.',

@@ -11,6 +11,12 @@ export const note = (code: string, message: string, explanation: string, fix: st
   isNote: true,
 });
 
+/** Defines a note about a config that cannot work. It is an error in a program and for `kvorum check`. */
+export const fatalNote = (code: string, message: string, explanation: string, fix: string): ReportRule => ({
+  ...rule(code, 'error', message, explanation, fix, { advice: true }),
+  isNote: true,
+});
+
 const LATER_DOCUMENT = note(
   'KV5250',
   'everything from here on is ignored: a config must be a single YAML document',
@@ -26,13 +32,13 @@ const CUT_NUMBER = note(
 
 // Merged local files
 
-export const NO_CHILD = note(
+export const NO_CHILD = fatalNote(
   'KV5252',
   'this is neither Ignition nor Butane',
   'Butane embeds the file as it is, and the host that merges it does not boot.',
   'write the file as JSON of Ignition, or as Butane with a variant',
 );
-export const CHILD_AS_IT_IS = note(
+export const CHILD_AS_IT_IS = fatalNote(
   'KV5253',
   'this is Butane, and cannot be transpiled; it is embedded as it is',
   'An older Ignition does not read Butane: the host would not boot.',
@@ -50,7 +56,7 @@ export const IN_IGNITION_CHILD = note(
   'Ignition reports this at boot. Butane embeds the file unchecked.',
   'correct the reported location',
 );
-export const CHILD_AT_ITSELF = note(
+export const CHILD_AT_ITSELF = fatalNote(
   'KV5256',
   'the file merges itself, or too many files merge one another; it is embedded as it is',
   'A config that merges itself causes an endless loop.',

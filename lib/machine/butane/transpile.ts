@@ -145,7 +145,12 @@ class Transpilation {
   public run(): Transpiled {
     const { context, source, struct, dialect } = this;
     // Collect the notes before translation changes the config.
-    if (!this.compat && !source.isTyped) this.notes = [...findNotes(source), ...findHostNotes(source.config, dialect)];
+    if (!this.compat) {
+      const ofHost = findHostNotes(source.config, dialect);
+      this.notes = source.isTyped
+        ? ofHost.filter(({ rule }) => rule.type.level === 'error')
+        : [...findNotes(source), ...ofHost];
+    }
     const unread = this.image && dialectProblem(this.image, dialect);
     if (unread !== undefined) context.found.push(unread);
     if (source.isOdd) checkUnusedKeys(source.config, struct, source.root, 'name', context);
@@ -201,7 +206,7 @@ class Transpilation {
   }
 
   private hasErrors(): boolean {
-    return this.context.found.some(({ rule }) => rule.type.level === 'error');
+    return this.context.found.some(({ rule }) => rule.type.level === 'error' && rule.isNote !== true);
   }
 
   private result(failure: string | undefined, root: ConfigObject | undefined): Transpiled {

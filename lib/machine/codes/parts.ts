@@ -61,7 +61,8 @@ export const PARTS = {
   }),
   listensOnVirtual: defineFinding('machine', {
     code: 'KV5734',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a service listens on a virtual address that its machine may not have',
     explanation:
       'haproxy does not start if it cannot bind its address, and keepalived takes the address only where haproxy ' +

@@ -51,7 +51,7 @@ function transpilerFindings(configs: readonly Shown[], flat: () => Shown): reado
 /** The pointer config is rejected if the specification does not support the URL scheme yet. */
 function pointerFindings({ report }: Transpiled): readonly Found[] {
   return report.entries
-    .filter(({ level }) => level !== 'note')
+    .filter(({ level, type }) => level !== 'note' || type.level === 'error')
     .map(({ type, message }): Found => [type, { message, property: 'pointer' }]);
 }
 
@@ -64,7 +64,7 @@ function excludeKnown(findings: readonly Found[], others: readonly Found[]): rea
 
 function collectReportProblems({ entries, transpiled }: Shown): readonly Found[] {
   return transpiled.report.entries
-    .filter(({ level }) => level !== 'note')
+    .filter(({ level, type }) => level !== 'note' || type.level === 'error')
     .map(({ type, message, path }): Found => {
       const place = describeSubject(entries, path);
       const property = path === '' ? {} : { property: path };

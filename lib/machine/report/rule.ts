@@ -7,14 +7,30 @@ export interface ReportRule {
   readonly type: FindingType;
   /** Upstream's message. */
   readonly message: string;
-  /** Whether only this library detects the problem. Such a finding never fails a run. */
+  /** Whether only this library detects the problem. Such a finding never fails a transpilation. */
   readonly isNote?: boolean;
 }
 
 /** Defines the rules of one source. */
 export function defineRules(source: string) {
-  return (code: string, level: FindingLevel, message: string, explanation: string, fix: string): ReportRule => ({
-    type: defineFinding('machine', { code, level, title: titleOf(message), explanation, fix, source, rule: true }),
+  return (
+    code: string,
+    level: FindingLevel,
+    message: string,
+    explanation: string,
+    fix: string,
+    more: Pick<FindingType, 'advice'> = {},
+  ): ReportRule => ({
+    type: defineFinding('machine', {
+      code,
+      level,
+      title: titleOf(message),
+      explanation,
+      fix,
+      source,
+      rule: true,
+      ...more,
+    }),
     message,
   });
 }

@@ -7,6 +7,7 @@ import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
 import { configurationText } from '../../balancer/haproxy/lines';
 import { KvorumError } from '../../core/errors/error';
+import { isAcknowledgeable } from '../../core/errors/finding-type';
 import { variablesIn } from '../../existing/secrets/secret-text';
 import { SourceText } from '../../existing/source-text';
 import type { Draft } from './draft';
@@ -68,7 +69,7 @@ function chooseModel(
   text: string,
   { classes, props, notes, render }: Candidate,
 ): { readonly model?: Expression; readonly obstacle?: string } {
-  const line = notes.unfit[0] ?? notes.problems.find(({ type }) => type.level === 'error')?.span;
+  const line = notes.unfit[0] ?? notes.problems.find(({ type }) => !isAcknowledgeable(type))?.span;
   if (line !== undefined)
     return { obstacle: `the model cannot express line ${text.slice(0, line.start).split('\n').length}` };
   if (text.split('\n').some((one) => variablesIn(one).length > 0 && !one.includes('auth_pass')))

@@ -188,7 +188,7 @@ function rejectEmptyCluster({ name, wanted }: ClusterOutput, states: MasterState
   if (states.size === 0 || [...states.values()].some((state) => state.type !== 'held' || state.hasData)) return;
   const fix =
     wanted.platform === 'kubeadm'
-      ? "If the program has a `phase`, set it to 'bootstrap' until they are up; otherwise install them as you did before"
+      ? "If the program has a `phase`, set it to 'bootstrap' and acknowledge KV6607 until they are up; otherwise install them as you did before"
       : 'Bootstrap a new cluster from the same program';
   stopOnProblems([`the masters of ${name} are empty, and this command cannot install them. ${fix}. Then run it again`]);
 }

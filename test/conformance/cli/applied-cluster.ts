@@ -80,7 +80,12 @@ export class AppliedCluster {
   ): void {
     const app = this.newApp();
     const infrastructure = new YandexCloud({
-      ...{ folderId: 'b1g', os: MachineOs.altContainer(), imageId: 'fd8', network: { cidr: '10.10.0.0/16' } },
+      ...{
+        folderId: 'b1g',
+        os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
+        imageId: 'fd8',
+        network: { cidr: '10.10.0.0/16' },
+      },
       ...{ apiClients: ['10.0.0.0/8'], parts: [new TimeSync({ servers: ['ntp.example.org'] })] },
       ...{ masters: { cores: 4, memory: 8, ...masters }, ...change },
     });

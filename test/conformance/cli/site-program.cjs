@@ -15,7 +15,7 @@ const infrastructure =
       })
     : new LibvirtHosts({
         hypervisors: [{ name: 'server', uri: 'qemu+unix:///system?socket=/server', uplink: 'eno1' }],
-        os: MachineOs.altContainer(),
+        os: MachineOs.altContainer({ contains: { kubernetes: true } }),
         image,
         bridge: 'br0',
         subnet: '192.0.2.0/24',

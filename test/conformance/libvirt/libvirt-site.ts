@@ -71,7 +71,9 @@ export class LibvirtSite {
   /** Runs the example with other props. */
   public synth(changes: Partial<LibvirtHostsProps> = {}, secrets = 'secrets'): void {
     this.write((app) => {
-      Findings.of(program(app, this.props(changes), this.path(secrets))).acknowledge('KV7501', 'there are only three');
+      const findings = Findings.of(program(app, this.props(changes), this.path(secrets)));
+      findings.acknowledge('KV7501', 'there are only three');
+      findings.acknowledge('KV6607', 'the example keeps its phase');
     });
   }
 

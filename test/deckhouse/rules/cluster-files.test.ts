@@ -50,7 +50,10 @@ const init =
 const registryModule: Program = (chart) =>
   new ModuleConfig(chart, 'mc', {
     metadata: { name: 'deckhouse' },
-    spec: { version: 1, settings: { registry: { mode: 'Direct' } } },
+    spec: {
+      version: 1,
+      settings: { registry: { mode: 'Direct', direct: { imagesRepo: 'registry.example.org/deckhouse/ce' } } },
+    },
   });
 const workers =
   (spec: object): Program =>

@@ -148,7 +148,6 @@ describe("the program's own containerd files", () => {
     debianCluster(app, props, withGroup({ containerd: {} }))
       .machine(host)
       .addFile({ path, contents });
-    app.synth();
     expect(['KV6639', 'KV6640', 'KV6641'].filter((code) => foundOf(app, code).length > 0)).toEqual(expected);
   });
 });

@@ -34,7 +34,7 @@ function addCluster(app: ClusterApp, settings: Settings): void {
       secrets: ClusterSecrets.fromDirectory(of('Kubeadm').secrets ?? 'secrets'),
     }),
     infrastructure: new ExistingHosts({
-      os: machine.MachineOs.debian({ release: '13' }),
+      os: machine.MachineOs.debian({ release: '13', contains: { haproxy: true, keepalived: true } }),
       masters: [{ name: 'master-0', address: '10.0.0.10', ...of('master') }],
       workers: [{ name: 'worker-0', address: '10.0.0.20', group: 'web', ...of('worker') }],
       groups: of('worker').group === 'db' ? { db: { kubelet: { maxPods: 30 } } } : { web: of('group') },

@@ -61,10 +61,9 @@ test.each([
 test.each([
   ['10.0.0.11', 1],
   ['0.0.0.0', 0],
-])('--bind-address=%s for all masters gives %d warnings', (address, count) => {
+])('--bind-address=%s for all masters gives %d errors', (address, count) => {
   const app = ClusterApp.forTesting();
   program({ extraArgs: { scheduler: { 'bind-address': address } } })(app);
-  app.synth();
   expect(foundOf(app, 'KV6636')).toHaveLength(count);
 });
 

@@ -61,6 +61,11 @@ function pick({ level, line, column, message }: Report['entries'][number]) {
   return { level, line, column, message };
 }
 
+/** A program and `kvorum check` reject the notes about a config that cannot work. */
+function levelOfNote(code: string): string {
+  return /^KV525[236789]$/.test(code) ? 'error' : 'warning';
+}
+
 describe('every rule', () => {
   const codes = findingTypes()
     .map(({ code }) => code)
@@ -80,7 +85,10 @@ describe('every rule', () => {
 
   it('has the level of its kind', () => {
     for (const { code, level } of ALL) {
-      expect({ code, level: findingType(code)?.level }).toEqual({ code, level: level === 'note' ? 'warning' : level });
+      expect({ code, level: findingType(code)?.level }).toEqual({
+        code,
+        level: level === 'note' ? levelOfNote(code) : level,
+      });
     }
   });
 });

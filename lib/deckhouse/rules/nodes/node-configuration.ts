@@ -80,7 +80,8 @@ export const SELECTED_GROUPS_EXIST = treeRule(
 export const BLOCKS_ARE_CLOSED = objectRule<ConfigurationBody>(
   {
     code: 'KV3828',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'bash cannot parse a node configuration',
     explanation:
       'Nodes repeat a step that fails, and take no other update meanwhile. Scripts with template blocks are not checked.',
@@ -141,7 +142,8 @@ export const CONFIGURATION_HAS_CONTENT = objectRule<ConfigurationBody>(
 export const CONFIGURATION_IS_A_SCRIPT = objectRule<ConfigurationBody>(
   {
     code: 'KV3826',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a node configuration is not a shell script',
     explanation:
       'Nodes run the content with bash, whatever its name or its first line say. A settings file is taken for commands that do ' +
@@ -150,18 +152,31 @@ export const CONFIGURATION_IS_A_SCRIPT = objectRule<ConfigurationBody>(
     source: "Deckhouse's bashible",
   },
   KIND,
-  ({ name, fields: { spec } }, report) => {
+  ({ fields: { spec } }, report) => {
     const language = languageOf(spec.content);
+    if (language === undefined) return;
+    report('spec.content', {
+      message: `the content is ${language}, but it is run as a bash script`,
+      given: show(firstLine(spec.content)),
+    });
+  },
+);
+
+export const NAME_SUGGESTS_A_SCRIPT = objectRule<ConfigurationBody>(
+  {
+    code: 'KV3829',
+    level: 'warning',
+    title: 'a node configuration is named like a settings file',
+    explanation: 'Nodes run the content with bash, whatever its name. That works only if the content is a script.',
+    fix: 'give it the ending .sh, and check that the content is a script',
+    source: "Deckhouse's bashible",
+  },
+  KIND,
+  ({ name, fields: { spec } }, report) => {
     const ending = /\.(ya?ml|toml|json|ini|conf)$/.exec(name)?.[0];
-    if (language !== undefined) {
-      report('spec.content', {
-        message: `the content is ${language}, but it is run as a bash script`,
-        given: show(firstLine(spec.content)),
-      });
-    } else if (ending !== undefined) {
-      const details = { message: 'the name suggests a settings file, but the content is run with bash', given: name };
-      report('metadata.name', { ...details, fix: `name it ${name.slice(0, -ending.length)}.sh` });
-    }
+    if (ending === undefined || languageOf(spec.content) !== undefined) return;
+    const details = { message: 'the name suggests a settings file, but the content is run with bash', given: name };
+    report('metadata.name', { ...details, fix: `name it ${name.slice(0, -ending.length)}.sh` });
   },
 );
 
@@ -191,7 +206,8 @@ function languageOf(content: string): string | undefined {
 export const TEMPLATES_ARE_CLOSED = objectRule<ConfigurationBody>(
   {
     code: 'KV3825',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a template in a node configuration is not closed',
     explanation:
       'The script is a Go template: each `{{` needs its `}}`, each `if`, `range`, `with`, `block` and ' +

@@ -291,7 +291,8 @@ export const CREDENTIALS_EXIST = treeRule(
 export const ADOPTION_IS_SAFE = treeRule(
   {
     code: 'KV3515',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'this release wipes a machine that it has adopted',
     explanation:
       'Before 1.70 Deckhouse wipes an adopted machine after a while, with everything that runs there. If it ' +

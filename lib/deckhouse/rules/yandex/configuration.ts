@@ -13,7 +13,8 @@ const DOCUMENT = ['YandexClusterConfiguration'];
 export const SUBNET_FOR_EVERY_ZONE = objectRule<YandexClusterConfigurationFields>(
   {
     code: 'KV3621',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the number of external subnets differs from the number of zones',
     explanation:
       'Subnets are assigned round-robin to the zones in alphabetical order: a machine would get a subnet ' +

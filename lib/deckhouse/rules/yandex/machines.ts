@@ -85,7 +85,8 @@ export const MACHINE_FOR_EVERY_ADDRESS = objectRule<YandexClusterConfigurationFi
 export const ADDRESSES_DIFFER = objectRule<YandexClusterConfigurationFields>(
   {
     code: 'KV3603',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'an external address is listed twice',
     explanation: 'A reserved address belongs to one machine. The second one could not be created.',
     fix: 'name another reserved address, or Auto',

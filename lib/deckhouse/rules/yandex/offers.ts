@@ -70,7 +70,8 @@ function machinesOfClasses(tree: RenderedTree): readonly Machines[] {
 export const MACHINES_ARE_OFFERED = treeRule(
   {
     code: 'KV3610',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'Yandex Cloud does not offer this machine',
     explanation:
       'Each CPU platform has certain numbers of cores and amounts of memory, and not every zone has every platform. Deckhouse ' +

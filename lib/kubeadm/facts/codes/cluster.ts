@@ -60,13 +60,14 @@ export const CLUSTER = {
   }),
   bootstrap: defineFinding('kubeadm', {
     code: 'KV6607',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the first master still creates a new cluster',
     explanation:
       "With phase: 'bootstrap', the first master creates a control plane on its first boot if no API server " +
       'answers at the endpoint. If it is rebuilt later while the others cannot be reached, it would create a ' +
-      'second cluster.',
-    fix: "set phase: 'steady' as soon as all masters are Ready",
+      'second cluster. This is a warning until the lock has the cluster.',
+    fix: "set phase: 'steady' as soon as all masters are Ready; acknowledge this only while you rebuild all of them",
     source: 'kvorum',
   }),
   sharedSecrets: defineFinding('kubeadm', {
@@ -102,10 +103,11 @@ export const CLUSTER = {
     level: 'error',
     title: 'the Pod network of the manifest differs from that of the cluster',
     explanation:
-      'flannel reads its network from its own ConfigMap, but nodes get their parts from the cluster. If the two ' +
-      'differ, Pods cannot reach each other.',
+      'Nodes get their parts of podSubnet, and only podSubnet is checked against the hosts and the Services. With another ' +
+      "network, flannel's Pods cannot reach each other, Cilium's default pool 10.0.0.0/8 cuts off the hosts in that " +
+      "range, and Calico's operator installs nothing.",
     fix: 'use the same network in podSubnet and in the manifest',
-    source: 'flannel',
+    source: "flannel; the Helm chart of Cilium; Calico's operator",
   }),
   noToolImage: defineFinding('kubeadm', {
     code: 'KV6612',
@@ -134,7 +136,8 @@ export const CLUSTER = {
   }),
   addressOfOneHost: defineFinding('kubeadm', {
     code: 'KV6636',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a flag for all masters has the address of one host',
     explanation:
       'All masters share the ClusterConfiguration. On the other masters the component cannot listen on that ' +
@@ -237,7 +240,8 @@ export const CLUSTER = {
   }),
   unmountedFile: defineFinding('kubeadm', {
     code: 'KV6624',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the API server needs a file that is not in its Pod',
     explanation:
       'The API server sees only what is mounted into its Pod, and does not start if it cannot read a file that ' +
@@ -348,7 +352,8 @@ export const CLUSTER = {
   }),
   overwrittenConfig: defineFinding('kubeadm', {
     code: 'KV6639',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: "the program's containerd config is overwritten",
     explanation: 'A packaged containerd gets the generated config for its version before each start.',
     fix:
@@ -358,7 +363,8 @@ export const CLUSTER = {
   }),
   unreadDropIn: defineFinding('kubeadm', {
     code: 'KV6640',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: "a host's containerd config does not import a drop-in file",
     explanation: 'Only hosts that have the option `containerd` import /etc/containerd/conf.d/*.toml.',
     fix: 'set `containerd: {}` for the host or its group',
@@ -366,7 +372,8 @@ export const CLUSTER = {
   }),
   replacingDropIn: defineFinding('kubeadm', {
     code: 'KV6641',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a drop-in file discards the CRI settings of containerd',
     explanation:
       "In containerd 1.x, an imported file replaces a plugin's whole section. The cgroup driver, the pause image and " +

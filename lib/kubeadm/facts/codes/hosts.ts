@@ -93,7 +93,8 @@ export const HOST = {
   }),
   notInImage: defineFinding('kubeadm', {
     code: 'KV6700',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the program relies on software that the host image does not contain',
     explanation:
       'The hosts would boot, but never join. Flatcar and Fedora CoreOS have containerd, but no Kubernetes, CRI-O, haproxy ' +
@@ -103,7 +104,8 @@ export const HOST = {
   }),
   otherVersionInImage: defineFinding('kubeadm', {
     code: 'KV6701',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the host image contains another version than the program expects',
     explanation:
       "kubeadm and the kubelet must have the cluster's version. The version of containerd determines the format of its " +
@@ -113,7 +115,8 @@ export const HOST = {
   }),
   noCniPlugins: defineFinding('kubeadm', {
     code: 'KV6702',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the Pod network needs the standard CNI plugins, but nothing installs them',
     explanation:
       'flannel installs only its own plugin, which calls bridge, host-local and portmap. Without them the nodes become ' +
@@ -132,7 +135,8 @@ export const HOST = {
   }),
   noBtrfs: defineFinding('kubeadm', {
     code: 'KV6704',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'CRI-O has the btrfs storage driver, but the host has no btrfs filesystem',
     explanation: 'CRI-O does not start unless /var/lib/containers is on btrfs.',
     fix: "add a DataDisk with format: 'btrfs' for /var/lib/containers, or remove storageDriver",

@@ -14,7 +14,8 @@ export const SOFTWARE = {
   }),
   noServiceProxy: defineFinding('kubeadm', {
     code: 'KV6661',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'kube-proxy is turned off, but the Pod network does not replace it',
     explanation:
       'Without kube-proxy or a replacement, no Service address works. That includes the cluster DNS, and the address ' +
@@ -24,23 +25,14 @@ export const SOFTWARE = {
   }),
   ciliumWithoutApi: defineFinding('kubeadm', {
     code: 'KV6662',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'Cilium replaces kube-proxy, but cannot reach the API',
     explanation:
       "Without kube-proxy, the address of the API's Service works only once Cilium runs. So Cilium needs the name and " +
       'the port of the endpoint, or no node becomes Ready.',
     fix: "set k8sServiceHost and k8sServicePort in Cilium's Helm values to the name and the port of the endpoint",
     source: 'the documentation of Cilium: Kubernetes without kube-proxy',
-  }),
-  otherPool: defineFinding('kubeadm', {
-    code: 'KV6663',
-    level: 'warning',
-    title: 'the Pod network takes its addresses from another subnet than podSubnet',
-    explanation:
-      "Only podSubnet is checked against the hosts and the Services. Cilium's default pool, 10.0.0.0/8, cuts off the " +
-      "hosts in that range. Calico's operator installs nothing if its pool is outside podSubnet.",
-    fix: 'use the same network in podSubnet and in the manifest',
-    source: "the Helm chart of Cilium; Calico's operator",
   }),
   secretInManifest: defineFinding('kubeadm', {
     code: 'KV6664',

@@ -51,8 +51,8 @@ export class ClusterNetwork {
   }
 
   /**
-   * A manifest that the first master applies as soon as its API server answers. The synth warns about a secret in it, and
-   * about another subnet of Calico or Cilium.
+   * A manifest that the first master applies as soon as its API server answers. The synth reports a secret in it, and
+   * rejects another subnet of Calico or Cilium (KV6611).
    *
    * @param manifest Its text, or its absolute path in the image of the first master, for example
    * /usr/share/k8s/flannel/kube-flannel.yml.

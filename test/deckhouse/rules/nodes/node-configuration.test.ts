@@ -97,6 +97,6 @@ describe('KV3826: a settings file in place of a script', () => {
         metadata: { name },
         spec: { content: SCRIPT, nodeGroups: ['*'], bundles: ['*'] },
       });
-    expect(outcome('KV3826', program).length).toBe(findings);
+    expect(outcome('KV3829', program).length).toBe(findings);
   });
 });

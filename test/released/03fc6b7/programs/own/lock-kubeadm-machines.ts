@@ -9,7 +9,7 @@ import { MachineOs, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
 const app = new ClusterApp();
-const system = { os: MachineOs.altContainer(), parts: [new TimeSync({ servers: ['ntp.example.org'] })] };
+const system = { os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }), parts: [new TimeSync({ servers: ['ntp.example.org'] })] };
 
 function addCluster(name: string, infrastructure: IInfrastructure): void {
   new MultiMasterCluster(app, name, {

@@ -30,7 +30,7 @@ new MultiMasterCluster(app, 'prod', {
   }),
   infrastructure: new YandexCloud({
     folderId: 'b1g4c2a3g6vkffp3qacq',
-    os: MachineOs.altContainer(),
+    os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
     imageId: 'fd8k5kam36qhmnojj8je',
     network: { cidr: '10.10.0.0/16' },
     zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],

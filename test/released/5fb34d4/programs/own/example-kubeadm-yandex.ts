@@ -38,7 +38,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
     }),
     infrastructure: new YandexCloud({
       folderId: 'b1g4c2a3g6vkffp3qacq',
-      os: MachineOs.altContainer(),
+      os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
       imageId: 'fd8k5kam36qhmnojj8je',
       network: { cidr: '10.10.0.0/16' },
       masters: { cores: 4, memory: 8 },

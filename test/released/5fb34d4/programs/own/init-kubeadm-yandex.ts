@@ -49,7 +49,7 @@ export function cluster(app: ClusterApp): MultiMasterCluster {
     }),
     infrastructure: new YandexCloud({
       folderId: 'b1g0example0folder00',
-      os: MachineOs.altContainer(),
+      os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
       imageId: 'fd80example0image000',
       network: { cidr: '10.0.0.0/16' },
       masters: { cores: 4, memory: 8 },

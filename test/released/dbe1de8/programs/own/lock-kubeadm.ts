@@ -15,7 +15,7 @@ const common = {
 } as const;
 const hosts = (network: string): ExistingHosts =>
   new ExistingHosts({
-    os: MachineOs.altContainer(),
+    os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
     parts: [new TimeSync({ servers: ['ntp.example.org'] })],
     masters: [0, 1, 2].map((i) => ({ name: `master-${i}`, address: `${network}.1${i}`, zone: `rack-${i}` })),
     workers: [{ name: 'worker-0', address: `${network}.30` }],
