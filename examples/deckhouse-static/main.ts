@@ -46,7 +46,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_76): Mult
           taints: [{ key: 'dedicated.deckhouse.io', value: 'frontend', effect: 'NoExecute' }],
         },
       },
-      ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile(process.env.SSH_KEY_FILE ?? '~/.ssh/id_ed25519') },
+      ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile(process.env.SSH_KEY_FILE ?? '~/.ssh/kvorum-prod') },
     }),
   });
 

@@ -20,7 +20,7 @@ import type { EarlierRuns } from './earlier-runs';
 import { planModule } from './plan-module';
 import type { RecordedCluster } from './record';
 import { recordOf } from './record';
-import { findLeakedSecrets, watchSecretFile } from './secret-file-objects';
+import { findLeakedSecrets, watchSecretFile } from './lock-secrets';
 
 /**
  * Writes a cluster's record, and compares it with the lock if there is one. A change that the cluster would reject is

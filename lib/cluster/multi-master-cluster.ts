@@ -38,6 +38,7 @@ import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
 import { validateParts, validateSecrets } from './remaining-errors';
 import { writeRunbooks } from './runbooks';
+import { checkRecordedSettings } from './lock-secrets';
 
 // Detects a strategy object that the program passes to two clusters.
 const bound = new WeakMap<object, string>();
@@ -128,6 +129,7 @@ export class MultiMasterCluster extends Chart {
       reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
       watchChanges(recorded, plans, earlier);
+      Findings.of(this).addCheck(() => checkRecordedSettings(this, recorded.describe()));
       // Cloud clusters each have their own network, so equal addresses there are different machines.
       if (infrastructure instanceof ExistingHosts) compareHosts(this, this.hosts.hosts);
     } catch (e) {

@@ -131,7 +131,7 @@ describe('kvorum secrets init', () => {
     const folder = lab();
     for (const file of ['encryption-key', 'bootstrap-token', 'pki/sa.key', 'pki/sa.pub']) rmSync(join(folder, file));
     expect(kvorum('secrets', 'init', folder)).toMatchObject({ code: 0, err: '' });
-    expect(Object.keys(textsBelow(folder)).sort()).toEqual(FILES);
+    expect(Object.keys(textsBelow(folder)).sort()).toEqual(['.gitignore', ...FILES]);
   });
 
   it('rejects a folder that is used for something else', () => {
@@ -239,10 +239,7 @@ describe('kvorum secrets check', () => {
   it('prints machine-readable output', () => {
     const { code, out } = kvorum('secrets', 'check', lab(), '--json');
     expect(code).toBe(0);
-    expect((JSON.parse(out) as { readonly file: string }[]).map(({ file }) => file).sort()).toEqual([
-      '.gitignore',
-      ...FILES,
-    ]);
+    expect((JSON.parse(out) as { readonly file: string }[]).map(({ file }) => file).sort()).toEqual(FILES);
     expect(kvorum('secrets', 'check', join(root(), 'none'), '--json').code).toBe(1);
   });
 

@@ -34,9 +34,10 @@ export interface OnHosts {
   readonly group?: AddNodeGroupOptions | false;
   readonly cluster?: Partial<MultiMasterClusterProps>;
   readonly id?: string;
+  readonly privateKey?: SecretValue;
 }
 
-const ssh = { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') };
+const ssh = { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') };
 const WORKERS = [{ name: 'worker-0', address: '10.0.0.20' }];
 
 /** Workers with the names `worker-0`, `worker-1` and so on. */
@@ -62,7 +63,7 @@ export function onHosts(wish: OnHosts = {}): Program {
         })),
         ...(masters === '2+arbiter' ? { arbiter } : {}),
         workers,
-        ssh,
+        ssh: { ...ssh, privateKey: wish.privateKey ?? ssh.privateKey },
       }),
       ...wish.cluster,
     });

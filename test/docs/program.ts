@@ -71,7 +71,7 @@ export function load(source: string, library: object = kvorum): object {
 function writeSecrets(home: string): void {
   const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
   for (const [path, text] of [
-    ['.ssh/id_ed25519', key],
+    ['.ssh/kvorum-prod', key],
     ['.config/yandex-cloud/key.json', '{}'],
   ] as const) {
     mkdirSync(join(home, dirname(path)), { recursive: true });

@@ -47,7 +47,7 @@ beforeAll(() => {
   ]);
   mkdirSync(join(repo.folder, 'home/.ssh'), { recursive: true });
   const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-  writeFileSync(join(repo.folder, 'home/.ssh/id_ed25519'), key);
+  writeFileSync(join(repo.folder, 'home/.ssh/kvorum-prod'), key);
   write('tsconfig.json', block('jsonc', 'compilerOptions'));
   write('cdk8s.yaml', block('yml', 'app: '));
   write('.gitignore', block('gitignore', ''));
@@ -142,7 +142,7 @@ describe('README.md, in an empty folder', () => {
   it('for a review it needs no secret, and writes none', () => {
     const nobody = { HOME: join(repo.folder, 'nobody') };
     const refused = synth('review', nobody);
-    expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining('id_ed25519') });
+    expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining('kvorum-prod') });
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
     expect(synth('review', nobody, ' --preview')).toEqual({ status: 0, stdout: '', stderr: '' });
     const placeholders = readFileSync(join(repo.folder, 'preview/dist/prod-secrets.k8s.yaml'), 'utf8');

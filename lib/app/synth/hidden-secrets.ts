@@ -2,6 +2,7 @@ import type { IConstruct } from 'constructs';
 
 import { SecretValue } from '../../core';
 import { keepSecretValues } from '../../core/output/rendered';
+import { stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { findPlainSecrets } from '../../core/secrets/plain-secrets';
 import type { Leaf } from '../../core/secrets/secrets-in-object';
@@ -18,8 +19,9 @@ import type { Markers } from './value-resolver';
  */
 export function hidePlainSecrets(document: RenderedDocument, scope: IConstruct, markers: Markers): RenderedDocument {
   const plain = findPlainSecrets(document.manifest, scope);
-  if (plain.secrets.length === 0 || !isPlain(document.marked))
-    return plain.falseAlarms.length === 0 ? document : { ...document, plain };
+  if (plain.secrets.length + plain.falseAlarms.length === 0) return document;
+  if (plain.secrets.length === 0 || !isPlain(document.marked) || isNodeObject(document.manifest))
+    return { ...document, plain };
   const masks = new Map(plain.secrets.map(({ path, masked }) => [JSON.stringify(path), masked]));
   const secrets = [...document.secrets];
   const marked = mapLeaves(document.marked, undefined, ({ value, path }) => {
@@ -34,6 +36,12 @@ export function hidePlainSecrets(document: RenderedDocument, scope: IConstruct, 
     typeof value === 'string' && markers.isIn(value) ? toSecretValue(value, markers) : value;
   keepSecretValues(manifest, mapLeaves(marked, undefined, unmark));
   return { ...document, marked, manifest, secrets, plain };
+}
+
+/** Whether the lock keeps a whole copy of an object, from which it is written while a runbook is pending. */
+export function isNodeObject(manifest: unknown): boolean {
+  const isOfDeckhouse = stringAt(manifest, 'apiVersion')?.startsWith('deckhouse.io/') === true;
+  return isOfDeckhouse && ['NodeGroup', 'StaticInstance'].includes(stringAt(manifest, 'kind') ?? '');
 }
 
 /** The string may also have markers. */

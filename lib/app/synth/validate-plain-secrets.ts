@@ -9,13 +9,11 @@ import type { PlainSecret } from '../../core/secrets/plain-secrets';
 import { falseAlarmLine, objectName, plainSecretError, toSubject } from '../../core/secrets/plain-secrets';
 import { mayBeInOrdinaryFile } from '../../core/secrets/secret-file-history';
 import { markedClusterOf } from '../../topology/cluster-mark';
+import { isNodeObject } from './hidden-secrets';
 import type { ManifestLayout, RenderedChart } from './manifests';
 import { keepsFileName } from './manifests';
 import type { RenderedDocument } from './render';
 import { PUBLIC_FIELDS } from './render';
-
-/** The lock keeps whole copies of these objects, from which they are written while a runbook is pending. */
-const NODE_KINDS = ['NodeGroup', 'StaticInstance'];
 
 /**
  * Reports the secrets in plain text that no file can hide, and the objects that would move to a secret file.
@@ -58,9 +56,12 @@ function publishedSecretError(secret: PlainSecret, { manifest }: RenderedDocumen
   if (PUBLIC_FIELDS.has(String(field))) {
     return plainSecretError(secret, `everyone can read its ${field}`, 'remove it, or move it to a Secret');
   }
-  const kind = stringAt(manifest, 'kind') ?? '';
-  if (!NODE_KINDS.includes(kind) || stringAt(manifest, 'apiVersion')?.startsWith('deckhouse.io/') !== true) return;
-  return plainSecretError(secret, `the lock keeps a copy of each ${kind}`, 'remove it, or move it to a Secret');
+  if (!isNodeObject(manifest)) return undefined;
+  return plainSecretError(
+    secret,
+    `the lock keeps a copy of each ${stringAt(manifest, 'kind')}`,
+    'remove it, or move it to a Secret',
+  );
 }
 
 function findMove(chart: Chart, document: RenderedDocument, secrets: readonly PlainSecret[]): Finding | undefined {

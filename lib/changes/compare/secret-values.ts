@@ -1,3 +1,4 @@
+import type { Fields } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasPlainSecret } from '../../core/secrets/secrets-in-object';
 import type { Change } from '../change';
@@ -18,7 +19,11 @@ export function withoutSecretValues<T extends Pick<Change, 'property' | 'before'
 
 /** Whether the value at a path of an object, such as `spec.settings.password`, has a secret in plain text. */
 export function isSecretAt(kind: string, property: string, value: unknown): boolean {
-  if (value === undefined) return false;
+  return value !== undefined && hasPlainSecret(objectWith(kind, property, value));
+}
+
+/** An object that has only one value, at a path. */
+export function objectWith(kind: string, property: string, value: unknown): Fields {
   const steps = property.match(STEP)?.map((step) => step.replace(/^"|"$/g, '')) ?? [];
   // In the path of a name-value pair, the name comes before `value`.
   const field = steps.at(-1) === 'value' ? { name: steps.at(-2), value } : undefined;
@@ -26,5 +31,5 @@ export function isSecretAt(kind: string, property: string, value: unknown): bool
     (inner, step) => (/^\d+$/.test(step) ? [inner] : { [step]: inner }),
     field ?? value,
   );
-  return hasPlainSecret({ ...(isPlain(nested) ? nested : { nested }), kind });
+  return { ...(isPlain(nested) ? nested : { nested }), kind };
 }

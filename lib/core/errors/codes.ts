@@ -148,7 +148,8 @@ export const CORE = {
     title: 'a value looks like a secret, and no secret file can hide it',
     explanation:
       'kvorum recognizes a secret by its field, its name or its form, and writes the object to a secret file. A ' +
-      'plain cdk8s.App has no such file, and metadata and node objects are public. A false alarm is acknowledged ' +
+      'plain cdk8s.App has no such file, metadata is public, and the lock records node objects and the settings ' +
+      'of kubeadm. A false alarm is acknowledged ' +
       'by its object and field, so that the next secret is still found. The value then is an ordinary one, in the ' +
       'manifests and in the lock.',
     fix: 'move the value to a Secret, and use ClusterApp; or acknowledge the false alarm, as the message shows',
@@ -176,6 +177,18 @@ export const CORE = {
       'The secret is removed when the lock is next written. The history of the repository keeps it, and so do ' +
       'manifests that were committed.',
     fix: 'rotate the secret, because the history of the repository keeps it; `kvorum apply` or `kvorum accept` removes it from the lock',
+    source: 'kvorum',
+  }),
+  personalKey: defineFinding('core', {
+    code: 'KV1113',
+    level: 'error',
+    advice: true,
+    title: 'the cluster would get your personal SSH key',
+    explanation:
+      'Deckhouse stores the key of its hosts, so it is in etcd and in every backup. A key named ~/.ssh/id_* usually ' +
+      'opens other servers, too. In a running cluster, authorize the new key on all hosts before you apply it, and ' +
+      'then replace the old key wherever it is authorized.',
+    fix: "create a key for this cluster only, with `ssh-keygen -t ed25519 -N '' -f ~/.ssh/kvorum-prod`, and copy it to each host with ssh-copy-id",
     source: 'kvorum',
   }),
 

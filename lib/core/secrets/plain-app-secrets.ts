@@ -1,12 +1,11 @@
 import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { joinErrors, raise } from '../errors/error';
-import type { Finding } from '../errors/finding';
 import { Findings } from '../errors/findings';
 import { onceFor } from '../once-for';
 import { hasStockRendering } from '../output/rendered';
-import { findPlainSecrets, objectName, plainSecretError } from './plain-secrets';
+import type { PlainSecrets } from './plain-secrets';
+import { findPlainSecrets, objectName, rejectPlainSecrets } from './plain-secrets';
 import { withPlaceholders } from './secret-value';
 
 /** Under a plain cdk8s.App, which has no secret files, makes the synth reject every object with a secret in plain text. */
@@ -21,30 +20,24 @@ const watchApp = onceFor((app: IConstruct): void => {
     if (isRunning) return [];
     isRunning = true;
     try {
-      return rejectPlainSecrets(app);
+      return rejectPlainSecrets(findInApp(app), 'the app has no secret files', 'replace App with ClusterApp');
     } finally {
       isRunning = false;
     }
   });
 });
 
-/** @returns The false alarms. */
-function rejectPlainSecrets(app: IConstruct): readonly Finding[] {
+function findInApp(app: IConstruct): readonly PlainSecrets[] {
   const objects = app.node.findAll().filter((one) => ApiObject.isApiObject(one));
   const byChart = Map.groupBy(objects, ({ chart }) => chart);
   const charts = app.node.findAll().filter((one) => Chart.isChart(one));
-  const found = charts.flatMap((chart) => {
+  return charts.flatMap((chart) => {
     const own = (byChart.get(chart) ?? []).map((object) => ({ object, manifest: tryToRender(object) }));
     if (hasStockRendering(chart)) return own.map(({ object, manifest }) => findPlainSecrets(manifest, object));
     const scopes = new Map(own.map(({ object, manifest }) => [objectName(manifest), object]));
     const manifests = (tryToRender(chart) ?? []) as readonly unknown[];
     return manifests.map((manifest) => findPlainSecrets(manifest, scopes.get(objectName(manifest)) ?? chart));
   });
-  const errors = found
-    .flatMap(({ secrets }) => secrets)
-    .map((secret) => plainSecretError(secret, 'the app has no secret files', 'replace App with ClusterApp'));
-  if (errors.length > 0) raise(joinErrors(errors));
-  return found.flatMap(({ falseAlarms }) => falseAlarms);
 }
 
 function tryToRender(construct: ApiObject | Chart): unknown {

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import { CORE } from '../errors/codes';
-import { KvorumError } from '../errors/error';
+import { joinErrors, KvorumError, raise } from '../errors/error';
 import type { Finding } from '../errors/finding';
 import { qualifiedCode } from '../errors/finding';
 import { isSubjectAcknowledged } from '../errors/findings';
@@ -75,6 +75,20 @@ export function plainSecretError({ finding }: PlainSecret, reason: string, fix: 
     message: `${details.message}, but ${reason}`,
     fix: `${fix}. If it is not a secret, add ${falseAlarmLine(finding)}`,
   });
+}
+
+/**
+ * For a check of values that no secret file can hide.
+ *
+ * @param reason Why not.
+ * @param fix What to change if a value is a secret.
+ * @returns The false alarms.
+ * @throws KV1110 for each other value.
+ */
+export function rejectPlainSecrets(found: readonly PlainSecrets[], reason: string, fix: string): readonly Finding[] {
+  const errors = found.flatMap(({ secrets }) => secrets).map((secret) => plainSecretError(secret, reason, fix));
+  if (errors.length > 0) raise(joinErrors(errors));
+  return found.flatMap(({ falseAlarms }) => falseAlarms);
 }
 
 /** The statement that declares a value a false alarm. */

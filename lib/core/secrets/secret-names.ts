@@ -5,7 +5,7 @@
 export const SECRET_NAMES = [
   'password(?:[_-]?(?:hash|encoded))?|passwd|passphrase|(?:_|key|peer|require)pass|bindpw|token_secret',
   '(?<!cluster-)token|key-data|dockercfg|dockerconfigjson|serviceaccountjson|kubeconfigdata(?:base64)?',
-  '(?:client|app|api|jwt|cookie|session|shared|signing|hmac)[_-]?secret|registry[_-]?auth|userkey',
+  '(?:client|credential|app|api|jwt|cookie|session|shared|signing|hmac)[_-]?secret|registry[_-]?auth|userkey',
   '(?:private(?:ssh)?|secret|api|auth|license|certificate|encryption|secret[_-]?access)[_-]?key',
 ].join('|');
 

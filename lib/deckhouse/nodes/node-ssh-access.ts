@@ -18,6 +18,7 @@ import type { CredentialsReference } from '../kinds/static-instance';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { SSHCredentials } from '../resources/cluster-objects';
+import { reportPersonalKey } from './personal-key';
 import { privateKeyProblem, tidyPrivateKey } from './private-key';
 
 /** SSH credentials for machines. */
@@ -105,7 +106,7 @@ export class NodeSshAccess extends Construct implements ISshAccess {
 
   /**
    * @throws KV12xx for invalid props, KV1202 without a key if the release needs one. The key itself is only checked at
-   * synth: KV1103.
+   * synth: KV1103 for its format, and KV1113 for a file ~/.ssh/id_*.
    */
   public constructor(scope: Construct, id: string, props: NodeSshAccessProps) {
     const path = pathOf(scope, id);
@@ -119,6 +120,7 @@ export class NodeSshAccess extends Construct implements ISshAccess {
     const spec = specOf(given, release);
     this.resource = orRollback(this, () => new SSHCredentials(this, 'Resource', { metadata: { name }, release, spec }));
     this.credentialsRef = { apiVersion: apiVersionOf(SSH_CREDENTIALS, release), kind: 'SSHCredentials', name };
+    if (given.privateKey !== undefined) reportPersonalKey(this, secretOf(given.privateKey));
   }
 }
 

@@ -53,7 +53,7 @@ function sshHosts({ masters }: Choices): Part {
 ${rows.join('')}  ],
   ${WHY_A_WORKER}
   workers: [{ name: 'worker-0', address: '10.0.0.20' }],
-  // The cluster's own login, with the private key itself: SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth
+  // The cluster stores this key, so create one for it alone, as README.md shows. SSH_KEY has the private key itself.
   ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') },
 }),
 `,

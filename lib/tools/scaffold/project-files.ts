@@ -93,7 +93,7 @@ output: dist
 const GITIGNORE = `/node_modules/
 /*.js
 /*.js.map
-# If GitOps reads the manifests from this repository, ignore /dist/*-secrets.k8s.yaml instead of /dist/.
+# If GitOps reads the manifests from this repository, remove the next line: dist/.gitignore keeps the secrets out.
 /dist/
 /kvorum.out/
 /cdktf.out/

@@ -1,8 +1,14 @@
 import type { Choices } from './choices';
 
 /** The secret that a Deckhouse program reads from the environment. */
-function deckhouseSecret({ infrastructure }: Choices): string {
-  return infrastructure === 'hosts' ? 'SSH_KEY="$(cat ~/.ssh/id_ed25519)"' : 'YC_SERVICE_ACCOUNT_KEY="$(cat key.json)"';
+function deckhouseSecret(choices: Choices): string {
+  return choices.infrastructure === 'hosts'
+    ? `SSH_KEY="$(cat ${keyFile(choices)})"`
+    : 'YC_SERVICE_ACCOUNT_KEY="$(cat key.json)"';
+}
+
+function keyFile({ cluster }: Choices): string {
+  return `~/.ssh/kvorum-${cluster}`;
 }
 
 /** The commands of the first real synth. */
@@ -120,8 +126,15 @@ function deckhouseSteps(choices: Choices): string {
   const jumpHost =
     'The machines get no public addresses. Create a network with a jump host first, and log in to that host once. Put them into\n' +
     '`existingNetworkID` and `login.jumpHost`.';
+  const newKey = [
+    'The cluster stores an SSH key for its hosts, in etcd and in backups. Create one that opens nothing else:',
+    commands(
+      `ssh-keygen -t ed25519 -N '' -f ${keyFile(choices)}`,
+      `ssh-copy-id -i ${keyFile(choices)} ubuntu@10.0.0.10   # for each host`,
+    ),
+  ];
   return [
-    ...(choices.infrastructure === 'hosts' ? [] : [jumpHost]),
+    ...(choices.infrastructure === 'hosts' ? newKey : [jumpHost]),
     'You need Docker or Podman, ssh and kubectl. Put your values into `cluster.ts`, then:',
     commands(`export ${deckhouseSecret(choices)}`, APPLY),
     '`node_modules/kvorum/docs/start/deckhouse.md` has the details.',

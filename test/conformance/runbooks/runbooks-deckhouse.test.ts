@@ -30,7 +30,7 @@ function program(masters: 1 | 3): Program {
       distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
       infrastructure: new ExistingHosts({
         masters: HOSTS.slice(0, masters).map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') },
+        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
       }),
     });
 }

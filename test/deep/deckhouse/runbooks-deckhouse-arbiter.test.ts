@@ -39,7 +39,7 @@ function program(replicas: Form): Program {
       infrastructure: new ExistingHosts({
         masters: MASTERS[replicas].map((host) => ({ ...host, ...(host === FIRST ? { bootstrapped: true } : {}) })),
         ...(replicas === '2+arbiter' ? { arbiter: ARBITER } : {}),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') },
+        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
       }),
     });
 }

@@ -25,7 +25,7 @@ function manifests(): string {
     distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
     infrastructure: new ExistingHosts({
       masters: MASTERS.map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
-      ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') },
+      ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
     }),
   });
   app.synth();

@@ -35,7 +35,7 @@ const program =
       infrastructure: new ExistingHosts({
         masters: [{ ...HOSTS[0]!, bootstrapped: true }],
         workers: WORKERS.slice(0, workers),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') },
+        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
       }),
     });
 

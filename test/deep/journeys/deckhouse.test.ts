@@ -65,7 +65,7 @@ describeConformance('the journey "deckhouse"', platformNeeds, () => {
     const home = join(hosts.folder, 'operator');
     rmSync(join(home, '.kube'), { recursive: true });
     mkdirSync(join(home, '.ssh'), { recursive: true });
-    writeFileSync(join(home, '.ssh/id_ed25519'), PEM, { mode: 0o600 });
+    for (const key of ['id_ed25519', 'kvorum-prod']) writeFileSync(join(home, '.ssh', key), PEM, { mode: 0o600 });
     docker = new InstallerContainer(join(home, 'docker'), `registry.deckhouse.io/deckhouse/ce/install:v${RELEASE}`);
     // The stand-in gives every machine an admin.conf, which a real one gets only when it joins.
     const conf = '/etc/kubernetes/admin.conf';

@@ -17,37 +17,13 @@ import { freshFolder, textsBelow } from '../../support/folders';
 import { cases, randomNumbers } from '../../support/seed';
 import { silentStderr } from '../../support/stderr';
 import { MASTER_NODES, PLATFORM, put, stream } from '../samples';
-import type { Planted } from './planted';
-import { base64, FORMS, PLACES } from './planted';
+import type { Secret } from './planted';
+import { leaksIn, plant } from './planted';
 
 const folder = freshFolder();
 silentStderr();
 const random = randomNumbers();
 const pick = <T>(items: ArrayLike<T>): T => items[random(items.length)]!;
-
-interface Secret extends Planted {
-  readonly name: string;
-  readonly mark: string;
-}
-
-/** One secret in every place. Marks have no vowels, so that no part of one is in a word. */
-function plant(): readonly Secret[] {
-  return PLACES.map((place, i) => {
-    const mark = Array.from({ length: 12 }, (_, n) => pick(n % 3 === 2 ? 'QZXJ' : 'bcdfghkmnpvw')).join('');
-    const name = `planted-${i}-x`;
-    return { ...place(name, pick(FORMS)(mark), mark), name, mark };
-  });
-}
-
-/** The names of the secrets of which a string has six characters, or the base64 at any alignment. */
-function leaksIn(output: unknown, secrets: readonly Secret[]): readonly string[] {
-  const text = JSON.stringify(output);
-  const partsOf = (mark: string): readonly string[] => [
-    ...Array.from({ length: mark.length - 5 }, (_, i) => mark.slice(i, i + 6)),
-    ...[0, 1, 2].map((i) => base64(mark.slice(i, i + 9))),
-  ];
-  return secrets.filter(({ mark }) => partsOf(mark).some((part) => text.includes(part))).map(({ written }) => written);
-}
 
 const STYLES: readonly ((object: object) => string)[] = [
   (object) => dump(object),
@@ -86,7 +62,7 @@ function synthesize(project: string, variables: Record<string, string>): Record<
 }
 
 describe.each(Array.from({ length: cases(12) }, (_, i) => i + 1))('round %d', () => {
-  const secrets = plant();
+  const secrets = plant(random);
   const objects = secrets.filter(({ object }) => object !== undefined);
 
   it('check warns of each secret, and prints no part of one', () => {
@@ -137,7 +113,7 @@ describe.each(Array.from({ length: cases(12) }, (_, i) => i + 1))('round %d', ()
   });
 
   it('plan has no row for a secret that changes', () => {
-    const others = plant().filter(({ object }) => object !== undefined);
+    const others = plant(random).filter(({ object }) => object !== undefined);
     const program =
       (planted: readonly Secret[]): Program =>
       (app) => {

@@ -72,6 +72,7 @@ export const PLACES: readonly Place[] = [
     ...core('Pod', name, { spec: { containers: [{ name: 'a', env: [{ name: 'TOKEN', value: a }] }] } }),
     metadata: { name, namespace: 'kube-system' },
   })),
+  inText((a) => `[Global]\napplication-credential-secret=${a}`, word),
   inText((a) => `password = "${a}"`, escaped),
   inText((a) => `{"user": "ops", "apiKey": "${a}", "port": 1}`, escaped),
   inText(
@@ -120,3 +121,29 @@ export const FORMS: readonly ((mark: string) => string)[] = [
   (mark) => `{{ a }}${mark}`,
   (mark) => `пароль ${mark}`,
 ];
+
+/** A secret that was planted. */
+export interface Secret extends Planted {
+  readonly name: string;
+  readonly mark: string;
+}
+
+/** One secret in every place. Marks have no vowels, so that no part of one is in a word. */
+export function plant(random: (limit: number) => number, prefix = 'planted'): readonly Secret[] {
+  const pick = <T>(items: ArrayLike<T>): T => items[random(items.length)]!;
+  return PLACES.map((place, i) => {
+    const mark = Array.from({ length: 12 }, (_, n) => pick(n % 3 === 2 ? 'QZXJ' : 'bcdfghkmnpvw')).join('');
+    const name = `${prefix}-${i}-x`;
+    return { ...place(name, pick(FORMS)(mark), mark), name, mark };
+  });
+}
+
+/** The names of the secrets of which a string has six characters, or the base64 at any alignment. */
+export function leaksIn(output: unknown, secrets: readonly Secret[]): readonly string[] {
+  const text = JSON.stringify(output);
+  const partsOf = (mark: string): readonly string[] => [
+    ...Array.from({ length: mark.length - 5 }, (_, i) => mark.slice(i, i + 6)),
+    ...[0, 1, 2].map((i) => base64(mark.slice(i, i + 9))),
+  ];
+  return secrets.filter(({ mark }) => partsOf(mark).some((part) => text.includes(part))).map(({ written }) => written);
+}

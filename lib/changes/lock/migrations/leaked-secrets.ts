@@ -37,7 +37,9 @@ export function removeLeakedSecrets(record: ClusterRecord): ClusterRecord {
   });
   const fields = Object.entries(record.fields).filter(([key, { value }]) => {
     const [object = '', property = ''] = splitFieldKey(key);
-    if (!Object.hasOwn(record.objects, object) || findIn(object, { [property]: value }).length === 0) return true;
+    if (findIn(object, { [property]: value }).length === 0) return true;
+    // A rollback needs the settings of kubeadm as they are deployed, so they stay until their change is recorded.
+    if (!Object.hasOwn(record.objects, object)) return true;
     store(object, contents[object] ?? {}, [property]);
     return false;
   });

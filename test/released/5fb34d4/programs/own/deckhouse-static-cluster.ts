@@ -1,6 +1,6 @@
 // A static cluster with workers in groups, and two more groups.
 import { Chart } from 'cdk8s';
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import type { MultiMasterClusterProps } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, NodeGroup } from 'kvorum/deckhouse';
 
@@ -15,6 +15,7 @@ const props: MultiMasterClusterProps = {
   etcd: { backup: { schedule: '0 */4 * * *' } },
 };
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1113', 'the key is not used elsewhere');
 const cluster = new MultiMasterCluster(app, 'office', props);
 const group = cluster.deckhouse.addNodeGroup('gpu', { labels: { 'example.com/gpu': 'a100' } });
 console.log(group.resource.name, cluster.deckhouse.nodeGroups.length, cluster.hosts.hosts.map((h) => h.address).join(','));

@@ -1,15 +1,19 @@
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
+import { objectWith } from '../changes/compare/secret-values';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { isSameOrItsDigest } from '../changes/lock/contents';
+import { isSame } from '../changes/lock/lock-text';
 import { keyOfObject, kindOf, splitFieldKey } from '../changes/lock/object-keys';
 import { CORE } from '../core/errors/codes';
 import type { Finding } from '../core/errors/finding';
 import type { Fields } from '../core/schema/fields-at';
+import { findPlainSecrets, rejectPlainSecrets } from '../core/secrets/plain-secrets';
 import { setLockQuery } from '../core/secrets/secret-file-history';
 import { PLAIN_PLACEHOLDER } from '../core/secrets/secret-value';
 import { mapLeaves } from '../core/secrets/secrets-in-object';
+import type { ClusterDescription } from '../roles/cluster-description';
 import { digest, recordedKey } from './recorded-output';
 
 /** Lets the synth tell the objects that are new, or in a secret file already, from those that would move there. */
@@ -42,9 +46,30 @@ export function findLeakedSecrets(
 ): readonly Finding[] {
   return (deployed.leaked ?? []).flatMap((place) => {
     const [object = '', property] = splitFieldKey(place);
-    // Only a false alarm leaves the digest as it was.
-    if (Object.hasOwn(wanted.objects, object) && wanted.objects[object] === deployed.objects[object]) return [];
+    // Only a false alarm is recorded as it was.
+    const [before, after] = [deployed, wanted].map(({ objects, fields }) => objects[object] ?? fields[place]?.value);
+    if (after !== undefined && isSame(before, after)) return [];
     const message = `an earlier release wrote a secret of ${object} to the lock, in plain text`;
     return [{ type: CORE.leakedSecret, scope, details: { message, property } }];
   });
+}
+
+/**
+ * Rejects the secrets in settings that are not objects, such as kubeadm's. The lock and the runbooks need them in full.
+ *
+ * @returns The false alarms.
+ */
+export function checkRecordedSettings(
+  cluster: IConstruct,
+  descriptions: readonly ClusterDescription[],
+): readonly Finding[] {
+  const found = descriptions
+    .flatMap(({ fields = {} }) => Object.entries(fields))
+    .flatMap(([key, { value }]) => {
+      const [owner = '', property = ''] = splitFieldKey(key);
+      return owner.includes('/') ? [] : [findPlainSecrets(objectWith(owner, property, value), cluster)];
+    });
+  const fix =
+    'remove it, and rotate it if it was committed; on kubeadm, move it to a file or a kubeadm patch on the masters';
+  return rejectPlainSecrets(found, 'the lock would record it in plain text', fix);
 }
