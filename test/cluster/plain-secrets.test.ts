@@ -8,6 +8,11 @@ import { ClusterApp, Findings, SecretValue } from 'kvorum';
 import { DeckhouseRelease, ModuleConfig, NodeGroup, NodeSshAccess } from 'kvorum/deckhouse';
 import { Manifests } from 'kvorum/existing';
 
+import type { AnySchema } from '../../lib/core/schema/schema';
+import { hasPlainSecret, PROXY_FIELDS } from '../../lib/core/secrets/secrets-in-object';
+import { ALL_KINDS } from '../../lib/deckhouse/kinds';
+import { secretSchema } from '../../lib/deckhouse/kinds/kind';
+import { RAW_SETTINGS } from '../../lib/deckhouse/settings/raw';
 import { runFolder } from '../app/writer/run-folder';
 import { asVersion2 } from '../changes/earlier-lock';
 import { stream } from '../existing/samples';
@@ -286,4 +291,27 @@ it.each([
   expect(codesOf(() => app.render())).toHaveLength(count);
   Findings.of(app).acknowledge('KV1113', 'the key is not used elsewhere');
   expect(codesOf(() => app.render())).toEqual([]);
+});
+
+it('the error about an invalid value does not quote the secret in it', () => {
+  const metadata = { name: 'web' };
+  const props = { metadata, release: DeckhouseRelease.V1_76, spec: { nodeType: `ftp://ops:${WORD}@db` as never } };
+  const { given } = errorOf(() => new NodeGroup(new Chart(ClusterApp.forTesting(), 'prod'), 'web', props));
+  expect(given).toBe('"ftp://ops:[possible-secret]@db"');
+});
+
+it('a secret field of a schema is recognized without the schema, as in an Include', () => {
+  const examples = (shape: AnySchema): readonly unknown[] => {
+    if (shape.type === 'list') return examples(shape.item).map((item) => [item]);
+    if (shape.type !== 'object') return shape.type === 'secret' ? ['hunter22'] : [];
+    const fields = Object.entries(shape.fields).filter(([key]) => !PROXY_FIELDS.includes(key));
+    return fields.flatMap(([key, field]) => examples(field.shape).map((value) => ({ [key]: value })));
+  };
+  const objects = ALL_KINDS.flatMap((table) =>
+    (table.kind === 'ModuleConfig' ? Object.keys(RAW_SETTINGS) : ['a'])
+      .flatMap((name) => examples(secretSchema(table, name)))
+      .map((fields) => ({ kind: table.kind, ...(fields as object) })),
+  );
+  expect(objects.length).toBeGreaterThan(30);
+  expect(objects.filter((object) => !hasPlainSecret(object))).toEqual([]);
 });

@@ -90,7 +90,8 @@ function addAll({ folder: cwd }: SecretProject): readonly string[] {
   git('add', '-A');
   const paths = git('ls-files', '-z').split('\0').slice(0, -1);
   expect(paths).toContain('kvorum.lock.json');
-  return paths.map((path) => readFileSync(join(cwd, path), 'utf8'));
+  // The archive of the library is large, and is not output.
+  return paths.filter((path) => !path.startsWith('vendor/')).map((path) => readFileSync(join(cwd, path), 'utf8'));
 }
 
 function expectNoLeak(project: SecretProject, secrets: readonly Secret[]): void {

@@ -1,4 +1,4 @@
-import { HIDDEN, isKnownSecret } from '../secrets/misplaced-secret';
+import { HIDDEN, hideSecretsIn, isKnownSecret } from '../secrets/misplaced-secret';
 import { SecretValue } from '../secrets/secret-value';
 import { toPrintable } from './printable';
 import { typeName } from './type-name';
@@ -9,7 +9,8 @@ const LONGEST = 80;
 
 /** Formats a given value for an error: short, on one line, and never a secret. */
 export function show(value: unknown): string {
-  return typeof value === 'string' && isKnownSecret(value) ? HIDDEN : abbreviate(value);
+  if (typeof value !== 'string') return abbreviate(value);
+  return isKnownSecret(value) ? HIDDEN : abbreviate(hideSecretsIn(value));
 }
 
 function abbreviate(value: unknown): string {

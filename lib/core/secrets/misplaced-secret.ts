@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 
 import { looksRandom } from './random-words';
-import { secretsInText } from './secrets-in-text';
+import { replaceSpans, secretsInText } from './secrets-in-text';
 
 /** What messages and placeholders have in place of such a value. */
 export const HIDDEN = '[possible-secret]';
@@ -32,6 +32,11 @@ export function hasSecretForm(given: string): boolean {
 export function isKnownSecret(text: string): boolean {
   if (hasSecretForm(text) || BOOTSTRAP_TOKEN.test(text.trim())) return true;
   return !looksLikePath(text) && variablesWith(text).some((name) => SECRET_VARIABLE.test(name));
+}
+
+/** A value as a message may quote it: with `HIDDEN` for each secret in it, such as the password of a URL. */
+export function hideSecretsIn(text: string): string {
+  return replaceSpans(text, secretsInText(text.slice(0, LONGEST_SCANNED)), HIDDEN);
 }
 
 /** A path as a message may quote it: `HIDDEN` if it does not exist, and may be a secret. */

@@ -9,10 +9,10 @@ import { propertyPath } from '../errors/format';
 import { stringAt } from '../schema/fields-at';
 import type { AnySchema } from '../schema/schema';
 import { isPlain } from '../schema/type-guards';
-import type { TextSpan } from './assigned-value';
 import { PLAIN_PLACEHOLDER } from './secret-value';
 import type { Leaf } from './secrets-in-object';
-import { mapLeaves, secretsInLeaf } from './secrets-in-object';
+import { mapLeaves, mayHaveSecrets, secretsInLeaf } from './secrets-in-object';
+import { replaceSpans } from './secrets-in-text';
 
 /** A value that looks like a secret, or contains one, and is not a `SecretValue`. */
 export interface PlainSecret {
@@ -45,8 +45,9 @@ interface WithSchema {
 export function findPlainSecrets(manifest: unknown, scope: IConstruct): PlainSecrets {
   const secrets: PlainSecret[] = [];
   const falseAlarms: Finding[] = [];
-  if (!isPlain(manifest)) return { secrets, falseAlarms };
-  mapLeaves(manifest, (scope as WithSchema)._secretSchema, (leaf) => {
+  const schema = (scope as WithSchema)._secretSchema;
+  if (!isPlain(manifest) || !mayHaveSecrets(manifest, schema)) return { secrets, falseAlarms };
+  mapLeaves(manifest, schema, (leaf) => {
     const { spans } = secretsInLeaf(leaf);
     if (spans.length === 0) return;
     const name = objectName(manifest);
@@ -57,7 +58,12 @@ export function findPlainSecrets(manifest: unknown, scope: IConstruct): PlainSec
     };
     const finding = { type: CORE.plainSecret, scope, details };
     if (isSubjectAcknowledged(finding)) falseAlarms.push(finding);
-    else secrets.push({ path: [...leaf.path], masked: mask(String(leaf.value), spans), finding });
+    else
+      secrets.push({
+        path: [...leaf.path],
+        masked: replaceSpans(String(leaf.value), spans, PLAIN_PLACEHOLDER),
+        finding,
+      });
   });
   return { secrets, falseAlarms };
 }
@@ -115,9 +121,4 @@ function fieldName({ path, key }: Leaf): string {
 
 function appendStep(at: string, step: string | number): string {
   return typeof step === 'number' ? `${at}[${step}]` : propertyPath(at, step);
-}
-
-function mask(text: string, spans: readonly TextSpan[]): string {
-  const ends = [0, ...spans.map(({ end }) => end)];
-  return ends.map((end, i) => text.slice(end, spans[i]?.start)).join(PLAIN_PLACEHOLDER);
 }

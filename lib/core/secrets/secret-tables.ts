@@ -9,11 +9,12 @@ export const SECRET_FIELDS: ReadonlyMap<string, RegExp> = new Map([
   ['GrafanaAdditionalDatasource', /^spec\.secureJsonData\./],
   [
     'ModuleConfig',
-    /^spec\.settings\.(?:registry\.(?:direct|unmanaged|proxy)\.license|tlsParameters\.(?:mtls\.)?clientKey)$/,
+    /^spec\.settings\.(?:registry\.(?:direct|unmanaged|proxy)\.license|tlsParameters\.(?:mtls\.)?clientKey|digitalOceanCredentials|cloudDNSServiceAccount)$/,
   ],
   ['ModuleSource', /^spec\.registry\.dockerCfg$/],
   ['OAuth2Client', /(?:^|\.)secret$/],
   ['PrometheusRemoteWrite', /^spec\.(?:basicAuth\.password|bearerToken|customAuthToken)$/],
+  ['SSHConfig', /^sshAgentPrivateKeys\.key$/],
 ]);
 
 /** Kinds that name or encrypt secrets. The names of their fields mean nothing. */

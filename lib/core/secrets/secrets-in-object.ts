@@ -3,12 +3,13 @@ import { findClosest } from '../errors/format';
 import type { Fields } from '../schema/fields-at';
 import { stringAt } from '../schema/fields-at';
 import type { AnySchema } from '../schema/schema';
+import { canHoldSecret } from '../schema/schema';
 import { isPlain } from '../schema/type-guards';
 import type { TextSpan } from './assigned-value';
 import { bgpPasswords } from './bgp-peers';
 import { isPublicValue, isSetting } from './public-values';
 import { looksRandom } from './random-words';
-import { isSecretKey } from './secret-names';
+import { isSecretKey, SECRET_HINT } from './secret-names';
 import {
   PUBLIC_CONFIGURATION_FIELD,
   PUBLIC_PROVIDER_FIELD,
@@ -95,6 +96,18 @@ export function secretsInLeaf(leaf: Leaf, publicFields?: readonly string[]): Lea
     isSecretPlace,
     spans: isPublicValue(text) ? [] : withoutPlaceholders(text, [{ start: 0, end: text.length }]),
   };
+}
+
+/** Most objects have no secrets, and a single search detects that much faster than checking each field. */
+export function mayHaveSecrets(object: Fields, schema: AnySchema | undefined): boolean {
+  if (SECRET_FIELDS.has(String(object.kind)) || (schema !== undefined && canHoldSecret(schema))) return true;
+  try {
+    const text = JSON.stringify(object);
+    return SECRET_HINT.test(text) || /ClusterConfiguration|SSHCredentials|secureJsonData/.test(text);
+  } catch {
+    // It has a BigInt, which only YAML can write.
+    return true;
+  }
 }
 
 /** Whether an object, or a part of one that is nested at its place, has a secret in plain text. */

@@ -93,6 +93,12 @@ export function mergeSpans(spans: readonly TextSpan[]): readonly TextSpan[] {
   return merged;
 }
 
+/** Replaces each of the ordered spans of a string. */
+export function replaceSpans(text: string, spans: readonly TextSpan[], replacement: string): string {
+  const ends = [0, ...spans.map(({ end }) => end)];
+  return ends.map((end, i) => text.slice(end, spans[i]?.start)).join(replacement);
+}
+
 /** Cuts placeholders such as `<secret:env:NAME>` out of ordered spans. Punctuation between them is not a secret. */
 export function withoutPlaceholders(text: string, spans: readonly TextSpan[]): readonly TextSpan[] {
   if (!text.includes('<secret:')) return spans;

@@ -4,13 +4,10 @@ import { problem } from '../../core/errors/diagnostic';
 import { onceFor } from '../../core/once-for';
 import type { Fields } from '../../core/schema/fields-at';
 import type { ObjectSchema } from '../../core/schema/schema';
-import { canHoldSecret } from '../../core/schema/schema';
 import { isStandIn } from '../../core/secrets/public-values';
-import { SECRET_HINT } from '../../core/secrets/secret-names';
-import { SECRET_FIELDS } from '../../core/secrets/secret-tables';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { Leaf } from '../../core/secrets/secrets-in-object';
-import { mapLeaves, secretsInLeaf } from '../../core/secrets/secrets-in-object';
+import { mapLeaves, mayHaveSecrets, secretsInLeaf } from '../../core/secrets/secrets-in-object';
 import { secretSchema } from '../../deckhouse/kinds/kind';
 import type { Span } from '../../yaml/node';
 import { EXISTING } from '../codes';
@@ -67,17 +64,9 @@ function schemaOf({ table, name }: SourceObject): ObjectSchema | undefined {
 /** The secrets of an object. */
 export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSecret[] => {
   const found: ObjectSecret[] = [];
-  if (mayHaveSecrets(object)) mapSecrets(object, (secret) => found.push(secret));
+  if (mayHaveSecrets(object.value, schemaOf(object))) mapSecrets(object, (secret) => found.push(secret));
   return found;
 });
-
-/** Most objects have no secrets, and a single search detects that much faster than checking each field. */
-function mayHaveSecrets(object: SourceObject): boolean {
-  const schema = schemaOf(object);
-  if (SECRET_FIELDS.has(object.kind) || (schema !== undefined && canHoldSecret(schema))) return true;
-  const text = JSON.stringify(object.value);
-  return SECRET_HINT.test(text) || /ClusterConfiguration|SSHCredentials|secureJsonData/.test(text);
-}
 
 /** Whether a secret is a preview placeholder, which refers to no readable value. */
 export function isFromPreview({ text }: ObjectSecret): boolean {
