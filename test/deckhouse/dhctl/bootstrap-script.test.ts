@@ -36,11 +36,12 @@ const imageOf = (release: string): string =>
   `registry.deckhouse.io/deckhouse/ce/install:v${DeckhouseRelease.of(release).patchVersion}`;
 const IMAGE = imageOf('1.76');
 const TOOLS =
-  'bash cat cksum cut dirname env grep head id mkdir mktemp mv rm script sed sleep sort ssh-keygen tail tee touch';
+  'base64 bash cat cksum cut dirname env grep head id ln mkdir mktemp mv rm script sed sleep sort ssh-keygen tail tee touch';
 const SSH = `#!/bin/bash
 if [[ " $* " != *' -G '* ]]; then
   printf 'Welcome\\n--- kvorum ---\\n'
   case $* in
+    '-v '*' ssh://'*) echo "debug1: Server accepts key: any ED25519 $(ssh-keygen -lf "$HOME/../jump-key" | cut -d ' ' -f 2)" >&2 ;;
     *'bash -s') cat > /dev/null && printf 'hostname master-0\\nroot\\n' && cat "$HOME/../facts" ;;
     *'sh -s; fi')
       case $(cat) in
@@ -212,20 +213,25 @@ describe('the registry', () => {
     ['a user', { deckhouse: { registry: { mode: 'Direct', direct: { imagesRepo, username: 'me', password } } } }, 'me'],
     ['auth of a Docker config', dockerConfig({ auth: base64('me:hunter:2') }), 'me'],
     ['a user of a Docker config', dockerConfig({ username: 'me', password: 'hunter:2' }), 'me'],
-  ])('is logged in to with %s, through stdin', async (_, props, user) => {
+  ])('is logged in to with %s, which is not stored', async (_, props, user) => {
     docker.write('login', `${user}:hunter:2`);
     synth(hosts(KEY), props);
     const { code, stdout, stderr } = await bootstrap();
     expect([code, modeOf(path('out/prod/dhctl/registry-login'))]).toEqual([0, '0600']);
     const script = readFileSync(path('out/prod/dhctl/bootstrap.sh'), 'utf8');
     expect([stdout, stderr, script, ...docker.lines('calls')].join()).not.toContain('hunter');
+    const [, config] = /--config (\S+) pull/.exec(docker.lines('calls').join('\n'))!;
+    expect(existsSync(config!)).toBe(false);
   });
 
   it("keeps the operator's login if that works, and reports credentials that do not", async () => {
     docker.write('login', 'me:other');
     synth(hosts(KEY), dockerConfig({ auth: base64('me:hunter:2') }));
-    expect(await bootstrap()).toMatchObject(failure('cannot log in to registry.example.com:5000'));
-    docker.write('logged-in', '');
+    expect(await bootstrap()).toMatchObject(failure('with the credentials of the program'));
+    docker.write(
+      'own-config.json',
+      JSON.stringify({ auths: { 'registry.example.com:5000': { auth: base64('me:other') } } }),
+    );
     expect(await bootstrap()).toMatchObject(SUCCESS);
   });
 
@@ -266,6 +272,17 @@ describe('without connection.yml', () => {
     expect(docker.lines('deeds')).toEqual(['create ops@192.0.2.10 with first']);
     // `gate` is an alias in the SSH configuration.
     expect(docker.lines('calls').join()).toContain('-host=198.51.100.7 --ssh-bastion-port=2200 --ssh-bastion-user=me');
+  });
+
+  it.each([
+    ['the same key', 'first', 'first'],
+    ['another key', 'second', 'first second'],
+  ])('dhctl gets only the keys that it needs, if the jump host accepts %s', async (_, accepted, passed) => {
+    const keys = { first: createKey('first'), second: createKey('second') };
+    docker.write('jump-key', keys[accepted as 'first']);
+    synth(hosts());
+    expect(await bootstrap({ KVORUM_SSH: 'ssh -l ops -J me@gate' })).toMatchObject(SUCCESS);
+    expect(docker.lines('deeds')).toEqual([`create ops@192.0.2.10 with ${passed}`]);
   });
 
   it('several jump hosts are rejected', async () => {
@@ -415,6 +432,7 @@ describe('--destroy', () => {
 
   it('runs the installer of the running release through the jump host, and continues without the cluster', async () => {
     synthInCloud();
+    cpSync(path('home/.ssh/first.pub'), path('jump-key'));
     await bootstrap(JUMP);
     runRelease('1.77.5', 'EE');
     docker.write('kubectl-identity', 'ours');
@@ -705,7 +723,7 @@ describe('in a cloud', () => {
 });
 
 describe('a program that is copied from a migrated cluster in Yandex Cloud', () => {
-  it('creates no cluster until `migrated` is removed', async () => {
+  it('creates no cluster until `migrated` is false', async () => {
     const cloud = {
       ...PROVIDER,
       ...NODES,
@@ -719,7 +737,7 @@ describe('a program that is copied from a migrated cluster in Yandex Cloud', () 
     expect(await bootstrap(AS_OPS)).toMatchObject(failure('the program sets migrated'));
     expect(docker.lines('deeds')).toEqual([]);
 
-    synth(new DhctlYandexCloud(cloud), { release }, 'new/');
+    synth(new DhctlYandexCloud({ ...cloud, migrated: false }), { release }, 'new/');
     cpSync(path('new/out'), path('out'), { recursive: true });
     expect(await bootstrap(AS_OPS)).toMatchObject(SUCCESS);
   });
