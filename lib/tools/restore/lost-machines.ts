@@ -1,5 +1,4 @@
 import type { MasterStates } from '../apply/access/master-locks';
-import { isSilent } from '../apply/access/master-locks';
 import { waitForMasters } from '../apply/access/wait-for-masters';
 import type { ApplyRun } from '../apply/apply-run';
 import { stopOnProblems } from '../apply/preflight';
@@ -61,7 +60,7 @@ function findLostMasters({ cluster: { wanted } }: ApplyRun, states: MasterStates
   return new Map(
     masterNames(wanted).flatMap((name) => {
       const state = states.get(wanted.hosts[name]!.address ?? '');
-      return !hasSurvivor && state?.type === 'unreachable' && isSilent(state) ? [[name, state.reason]] : [];
+      return !hasSurvivor && state?.type === 'unreachable' && state.isSilent?.() === true ? [[name, state.reason]] : [];
     }),
   );
 }

@@ -17,6 +17,8 @@ print_gateway_command() {
 }
 # print_reason ERRORS EXIT_CODE
 print_reason() { ssh_reason "$2" "$1" "$address"; }
+# print_reachability ERRORS EXIT_CODE
+print_reachability() { reachability "$2" "${1%$'\n'}" "${address#*@}"; }
 # run_in_time SECONDS COMMAND
 run_in_time() {
   set -o pipefail

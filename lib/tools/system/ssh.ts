@@ -58,7 +58,20 @@ export function rootScriptCommand(target: SshTarget, seconds: number): readonly 
 
 /** Why ssh failed, in one line, given its error output. For a host key, the line ends with the fix. */
 export function sshReason(target: SshTarget, errors: string, exitCode = 255): string {
-  return callTransport(target, 'print_reason', errors.replaceAll('\0', '').slice(-10_000), String(exitCode)).trim();
+  return callTransport(target, 'print_reason', tailOf(errors), String(exitCode)).trim();
+}
+
+/**
+ * Whether a failed call of ssh proves that nothing answers at the host's address. A host that hangs, or whose jump host is
+ * down, may still be running.
+ */
+export function isUnreachable(target: SshTarget, errors: string, exitCode: number): boolean {
+  return callTransport(target, 'print_reachability', tailOf(errors), String(exitCode)).trim() === 'unreachable';
+}
+
+/** Error output that fits into an argument. */
+function tailOf(errors: string): string {
+  return errors.replaceAll('\0', '').slice(-10_000);
 }
 
 /** Commands use the scripts' own bash functions, so that both always log in the same way. */

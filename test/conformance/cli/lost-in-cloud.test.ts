@@ -92,6 +92,22 @@ describeConformance('a cluster in a cloud whose masters do not answer', restoreN
     await expectStopped(restore('SNAPSHOT --replace-machines', 'toy\n'), `${ADDRESSES[1]} is not empty`);
   });
 
+  test.each([
+    [
+      'the jump host is down',
+      'ssh: connect to host 198.51.100.1 port 22: No route to host\nConnection closed by UNKNOWN port 65535',
+    ],
+    ['the masters hang', 'Connection timed out during banner exchange'],
+    ['this computer has no route', 'ssh: connect to host 192.0.2.1 port 22: Network is unreachable'],
+  ])('keeps its machines if %s', async (_, errors) => {
+    toy.write('ssh-errors', `${errors}\n`);
+    toy.write(
+      'ssh',
+      toy.read('ssh').replace(/^host=.*/m, (line) => `${line}\ncat '${toy.at('ssh-errors')}' >&2; exit 255`),
+    );
+    await expectStopped(restore('SNAPSHOT --replace-machines', 'toy\n'), 'cannot run commands as root on the master');
+  });
+
   test('keeps its machines while its API answers', async () => {
     const address = `127.83.${(process.pid >> 8) % 256}.${process.pid % 256}`;
     const api = createServer((socket) => socket.destroy());

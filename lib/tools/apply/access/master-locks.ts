@@ -133,14 +133,6 @@ export function describeUnreachable(states: MasterStates): readonly string[] {
   });
 }
 
-/** Whether nothing has answered for a master. One that rejects the connection or the login is running. */
-export function isSilent(state: MasterState): boolean {
-  return (
-    state.type === 'unreachable' &&
-    /timed out|No route to host|is unreachable|Host is down|^no answer/.test(state.reason)
-  );
-}
-
 /** Whether a master answers, but with a host key that the operator has not confirmed yet. */
 export function hasUnknownKey(state: MasterState): boolean {
   return state.type === 'unreachable' && state.hostKey === 'new';

@@ -8,7 +8,7 @@ import { prelude } from '../../../core/output/prelude';
 import { hostIdentity } from '../../../runbooks/script/identity';
 import { KEPT_DATA } from '../../../runbooks/steps/etcd-disk';
 import type { SshTarget } from '../../system/ssh';
-import { ROOT_SHELL, sshCommand, sshReason } from '../../system/ssh';
+import { isUnreachable, ROOT_SHELL, sshCommand, sshReason } from '../../system/ssh';
 import source from './hold-master.sh';
 
 /** The input of a connection. The master keeps its lock as long as any process has it open. */
@@ -33,11 +33,19 @@ export type MasterState =
       readonly ca: string | undefined;
     }
   | { readonly type: 'busy'; readonly pid: number; readonly machine: string }
-  | { readonly type: 'unreachable'; readonly reason: string; readonly hostKey?: 'new' | 'changed' };
+  | {
+      readonly type: 'unreachable';
+      readonly reason: string;
+      readonly hostKey?: 'new' | 'changed';
+      /** Whether nothing answers at its address. It may have to log in to a gateway to find out. */
+      readonly isSilent?: () => boolean;
+    };
 
 const ANSWER_MS = 60_000;
 const HEARTBEAT_MS = 30_000;
 const CLOSE_MS = 2000;
+/** The exit code of `timeout`. */
+const TIMED_OUT = 124;
 
 /** An SSH connection to one master. From the first `ask` on, it holds the lock of `kvorum apply` there. */
 export class MasterSession {
@@ -112,7 +120,13 @@ export class MasterSession {
         hostKey: this.errors.includes('IDENTIFICATION HAS CHANGED') ? 'changed' : 'new',
       };
     }
-    return { type: 'unreachable', reason: reason === '' ? 'no answer' : reason };
+    const { target, errors, child } = this;
+    const exitCode = child.exitCode ?? TIMED_OUT;
+    return {
+      type: 'unreachable',
+      reason: reason || 'no answer',
+      isSilent: () => isUnreachable(target, errors, exitCode),
+    };
   }
 
   /** The packed record in the mark of a creation. Empty if there is none. */

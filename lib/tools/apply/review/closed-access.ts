@@ -1,5 +1,5 @@
 import { SECURITY_RULES } from '../../../changes/lock/tracked-fields';
-import { isSilent } from '../access/master-locks';
+import type { MasterState } from '../access/master-session';
 import type { ApplyRun } from '../apply-run';
 import { isInCloud, OPEN_ACCESS } from '../tasks/cloud-commands';
 import { runCloudCommand } from '../tasks/run-cloud-command';
@@ -20,7 +20,7 @@ export async function openClosedAccess(run: ApplyRun): Promise<void> {
   const changesRules =
     cluster.rows.some(({ target, delivery }) => delivery === 'stack' && SECURITY_RULES.test(target.name)) ||
     journal.unfinished.includes(OPEN_ACCESS);
-  const isClosed = async (): Promise<boolean> => [...(await run.holdMasters()).values()].every(isSilent);
+  const isClosed = async (): Promise<boolean> => [...(await run.holdMasters()).values()].every(mayBeFiltered);
   if (!changesRules || !isInCloud(cluster) || !(await isClosed())) return;
   log.write(describePlan(cluster, true, log.style));
   log.write(
@@ -31,4 +31,9 @@ export async function openClosedAccess(run: ApplyRun): Promise<void> {
   await runCloudCommand(run, 'openAccess');
   const deadline = Date.now() + run.waitLimit(RULE_SECONDS) * 1000;
   for (let attempt = 0; (await isClosed()) && Date.now() < deadline; attempt++) await pause(attempt);
+}
+
+/** Behind a jump host, dropped packets look like a host that hangs. Opening access does that one no harm. */
+function mayBeFiltered(state: MasterState): boolean {
+  return state.type === 'unreachable' && (state.reason.includes('timed out') || state.isSilent?.() === true);
 }
