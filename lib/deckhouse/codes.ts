@@ -97,9 +97,19 @@ export const DECKHOUSE = {
     level: 'warning',
     title: 'workers are listed, but the cluster has no way to reach them',
     explanation:
-      'A StaticInstance needs SSH credentials. Without them the host joins only if you bootstrap it by hand, and a ' +
-      'tool that prunes would delete its existing StaticInstance, which wipes the node.',
+      'A StaticInstance needs SSH credentials. Without them the host joins only if you bootstrap it by hand.',
     fix: 'set `ssh` of the hosts, or name SSHCredentials of the cluster in `existingCredentials` of Deckhouse; for hosts that the cluster cannot reach, set `joinBy` of their group; mark hosts that you join by hand with `bootstrapped: true`',
     source: 'kvorum',
+  }),
+  unknownMigration: defineFinding('deckhouse', {
+    code: 'KV3021',
+    level: 'error',
+    title: 'the program does not say whether Yandex Cloud is migrated',
+    explanation:
+      'The migration of 1.78 writes the number and class of machines to cloudInstances of the permanent NodeGroups. ' +
+      'Manifests for a cluster that is not migrated would erase them. The cluster is migrated if ' +
+      '`kubectl get nodegroup master -o yaml` shows cloudInstances.',
+    fix: 'in DhctlYandexCloud, set `migrated: true` if the cluster is migrated, or `migrated: false` if it is new or not migrated yet',
+    source: "Deckhouse's FAQ on migrating a cloud provider",
   }),
 } as const;

@@ -302,13 +302,16 @@ export const CLOUD = {
   }),
   keysInMetadata: defineFinding('yandex', {
     code: 'KV7124',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'keys of the cluster are in the metadata of its machines',
     explanation:
       "Ignition reads its config from the metadata. A master's config has the CA keys, and a worker's the bootstrap " +
       'token. Metadata is not encrypted. Every process on the machine can read it, Pods included, and so can every ' +
       'account that may view the machine in the cloud. Debian and Ubuntu get their keys over SSH instead.',
-    fix: 'run `apply.sh --erase-configs` after each new machine has joined, and acknowledge this warning',
+    fix:
+      "for a new cluster, set `os: MachineOs.debian({ release: '13' })`; to keep Ignition, add " +
+      "`Findings.of(cluster).acknowledge('KV7124', 'kvorum apply erases the configs after each join')`",
     source: "Ignition's operator notes; the documentation of Compute Cloud on metadata",
   }),
   noSsh: defineFinding('yandex', {

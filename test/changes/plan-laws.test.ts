@@ -205,7 +205,11 @@ const PROGRAMS = [
         void cluster(app, change),
   ],
   ['DhctlYandexCloud', DHCTL, (change: object): Program => inCloud({ cloud: change })],
-  ['DhctlYandexCloud on 1.78', MIGRATION, (change: object): Program => inCloud({ release: '1.78', cloud: change })],
+  [
+    'DhctlYandexCloud on 1.78',
+    MIGRATION,
+    (change: object): Program => inCloud({ release: '1.78', cloud: { migrated: false, ...change } }),
+  ],
   ['Deckhouse', DECKHOUSE, (change: object): Program => onHosts({ deckhouse: change })],
 ] as const;
 

@@ -17,7 +17,7 @@ silentStderr();
 const instanceClass = { cores: 4, memory: 8192, imageID: 'fd80example0image000' };
 const nodeGroups = [{ name: 'front-end', replicas: 2, instanceClass, zones: ['ru-central1-a'] }] as const;
 const program = (cloud: object, masters = 3, release = '1.78') =>
-  inCloud({ release, masters, cloud: { nodeGroups, ...cloud } });
+  inCloud({ release, masters, cloud: { nodeGroups, migrated: false, ...cloud } });
 const MIGRATED = { migrated: true };
 
 function instancesOf({ app }: { app: ClusterApp }): Record<string, any> {
@@ -41,7 +41,7 @@ it('writes the count, the zones and the class of every permanent group, and only
 
 it.each([
   ['1.77', {}, []],
-  ['1.78', {}, ['KV3736', 'KV3739']],
+  ['1.78', {}, ['KV3736']],
   ['1.78', MIGRATED, []],
 ])('on %s with %j, warns with %j', (release, cloud, codes) => {
   const { app } = changed(program(cloud, 3, release), adopted(program(cloud, 3, release), folder()));
@@ -92,4 +92,12 @@ it.each([
   const { app } = changed(next, adopted(program(cloud), folder()));
   const { phases } = JSON.parse(readFileSync(join(app.kvorumOutdir, 'report.json'), 'utf8'));
   expect(phases.flatMap(({ delivers }: any) => delivers ?? [])).toEqual(order);
+});
+
+it.each([
+  ['1.77', 0],
+  ['1.78', 1],
+])('on %s, a program that does not say whether it is migrated exits with %s', (release, code) => {
+  const result = changed(program({ migrated: undefined }, 3, release), adopted(program({}, 3, release), folder()));
+  expect([result.code, /KV3021[^]*`migrated: true`.*`migrated: false`/.test(result.text)]).toEqual([code, code === 1]);
 });

@@ -38,7 +38,7 @@ describe('the warning about SSH', () => {
   });
 });
 
-it('keys in the metadata get a warning, a step and a note, but only with Ignition', () => {
+it('keys in the metadata get a finding, a step and a note, but only with Ignition', () => {
   const mentions = (files: Readonly<Record<string, string>>) => [
     files['report.json']!.includes('KV7124'),
     files['report.json']!.includes('"--erase-configs"'),

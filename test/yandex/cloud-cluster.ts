@@ -1,7 +1,7 @@
 /** A kubeadm cluster in Yandex Cloud. */
 import { S3Backend } from 'cdktf';
 import type { ClusterApp, Replicas } from 'kvorum';
-import { MultiMasterCluster } from 'kvorum';
+import { Findings, MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import { MachineOs, TimeSync } from 'kvorum/machine';
 import type { YandexCloudProps } from 'kvorum/yandex';
@@ -35,9 +35,11 @@ export function cluster(
 ): MultiMasterCluster {
   const infrastructure = new YandexCloud({ ...PROPS, ...change });
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
-  return new MultiMasterCluster(app, name, {
+  const made = new MultiMasterCluster(app, name, {
     ...{ replicas, distribution: kubeadm({ phase: phase ?? undefined }), infrastructure, endpoint },
   });
+  if ((change.os ?? PROPS.os).setup === 'ignition') Findings.of(made).acknowledge('KV7124', 'the configs are erased');
+  return made;
 }
 
 /** A resource in a stack. */

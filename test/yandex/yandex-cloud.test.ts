@@ -192,9 +192,8 @@ describe('rejects', () => {
       cluster(app, { sshClients: ['10.0.0.0/8'], ...change });
       return found(app);
     };
-    const inMetadata = 'KV7124 prod infrastructure.os';
-    expect(codes({ zones, backend })).toEqual([inMetadata]);
-    expect(codes({ zones }).toSorted()).toEqual(['KV7112 prod infrastructure.backend', inMetadata]);
+    expect(codes({ zones, backend })).toEqual([]);
+    expect(codes({ zones })).toEqual(['KV7112 prod infrastructure.backend']);
   });
 });
 
@@ -202,9 +201,7 @@ describe('a zone that accepts no new machines', () => {
   const said = (change: Partial<YandexCloudProps>, replicas: Replicas = 3) => {
     const app = ClusterApp.forTesting();
     cluster(app, { backend, sshClients: ['10.0.0.0/8'], ...change }, replicas);
-    return findingsOf(app)
-      .map((finding) => `${codeAndProperty(finding)}: ${finding.fix}`)
-      .filter((line) => !line.startsWith('KV7124'));
+    return findingsOf(app).map((finding) => `${codeAndProperty(finding)}: ${finding.fix}`);
   };
   const fix =
     "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, run " +

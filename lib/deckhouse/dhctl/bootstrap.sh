@@ -128,7 +128,7 @@ check_not_created() {
   elif does_kubectl_find_master; then
     problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   elif [ -n "$is_migrated_too_early" ]; then
-    problems+=("the program sets migrated, but dhctl would create a cluster that is not migrated. For a new cluster, remove it from DhctlYandexCloud until you have done the migration. $adopt")
+    problems+=("the program sets migrated, but dhctl would create a cluster that is not migrated. For a new cluster, set it to false in DhctlYandexCloud until you have done the migration. $adopt")
   fi
 }
 

@@ -2,6 +2,7 @@ import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
+import { Findings } from '../../core/errors/findings';
 import { propertyPath, show } from '../../core/errors/format';
 import { ANY_TARGET, checkSchema, isPlain } from '../../core/schema/check-schema';
 import { withoutAbsent } from '../../core/schema/fields-at';
@@ -135,7 +136,7 @@ export interface DhctlYandexCloudProps {
    * of `nodeGroups` then keep the number, zones and class of their machines. Without it, applying them erases these.
    * A new cluster is not migrated.
    *
-   * @default false
+   * @default - false before 1.78; from 1.78 on, the synth fails with KV3021 until you set it
    */
   readonly migrated?: boolean;
   /**
@@ -197,6 +198,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       ...checkMigration(this.props, DeckhouseRelease.find(context.chart)),
     ]);
     checkArbiter(context, arbiter);
+    if (migrated === undefined) reportUnknownMigration(context);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
     // In plain JavaScript the groups can be any value. The YandexClusterConfiguration schema rejects invalid ones.
     const permanent = Array.isArray(nodeGroups)
@@ -244,6 +246,16 @@ function checkUnknownFields(given: unknown, name: string): readonly Diagnostic[]
       ...(Object.hasOwn(MACHINE, key) ? { fix: 'move it into instanceClass' } : {}),
     }),
   );
+}
+
+/** Neither the program nor the lock can tell, and a wrong guess erases the number and class of the machines. */
+function reportUnknownMigration({ chart }: ClusterContext): void {
+  const release = DeckhouseRelease.find(chart);
+  if (release?.has('providerMigration') !== true) return;
+  Findings.of(chart).report(DECKHOUSE.unknownMigration, {
+    message: `the program does not say whether the cluster has had the migration that ${release.name} requires`,
+    property: 'infrastructure.migrated',
+  });
 }
 
 function checkMigration(

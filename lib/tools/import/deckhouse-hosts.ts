@@ -3,6 +3,7 @@ import { fieldAt, fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schem
 import type { NodeTemplate } from '../../deckhouse/kinds/node-group-instances';
 import { ARBITER, ARBITER_TRAITS } from '../../deckhouse/nodes/arbiter';
 import { TRAITS } from '../../deckhouse/nodes/node-group-options';
+import { DeckhouseRelease } from '../../deckhouse/release';
 import type { SourceObject } from '../../existing/source-object';
 import type { ExistingHost, ExistingWorker } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
@@ -132,7 +133,11 @@ export function cloudMachines(draft: Draft, document: SourceObject, prefix: unkn
     const configuration = { kind: document.kind, ...fields, masterNodeGroup: masters };
     return { replicas, infrastructure: newOf('DhctlCloud', { prefix, configuration }) };
   }
-  return { replicas, infrastructure: newOf('DhctlYandexCloud', { ...fieldsAt(provider), prefix, ...rest, masters }) };
+  // A migrated cluster no longer has this document.
+  const { deckhouse } = draft.input.verdict;
+  const migrated = deckhouse && DeckhouseRelease.of(deckhouse.version).has('providerMigration') ? false : undefined;
+  const props = { ...fieldsAt(provider), prefix, ...rest, masters, migrated };
+  return { replicas, infrastructure: newOf('DhctlYandexCloud', props) };
 }
 
 /** Removes from the traits the labels and taints that the library adds to the group automatically. */

@@ -26,22 +26,23 @@ export const YANDEX_HAS_MOVED = treeRule(
 export const MIGRATED_GROUPS_KEEP_MACHINES = treeRule(
   {
     code: 'KV3739',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the manifests would undo the Yandex Cloud migration',
     explanation:
-      'The migration of 1.78 writes the number and class of machines to cloudInstances of the permanent NodeGroups. ' +
+      'The settings of cloud-provider-yandex show that the cluster is migrated, so the number and class of its machines are in cloudInstances of the permanent NodeGroups. ' +
       'Applying a manifest without that field erases it, and dhctl then rejects the group.',
-    fix: 'as soon as the cluster is migrated, set `migrated: true` in DhctlYandexCloud, or write cloudInstances yourself',
+    fix: 'set `migrated: true` in DhctlYandexCloud, or write cloudInstances yourself',
     source: "Deckhouse's FAQ on migrating a cloud provider",
   },
   (tree, report) => {
-    if (yandexConfiguration(tree) === undefined && !isMigratedModule(tree.moduleConfig(YANDEX_MODULE)?.fields)) return;
+    if (!isMigratedModule(tree.moduleConfig(YANDEX_MODULE)?.fields)) return;
     const groups = tree.nodeGroups
       .filter((group) => tree.releaseOf(group).has('providerMigration'))
       .filter(({ fields: { spec } }) => spec.nodeType === 'CloudPermanent' && spec.cloudInstances === undefined);
     if (groups.length === 0) return;
     report(groups[0]!.scope, 'spec.cloudInstances', {
-      message: `in a migrated cluster, these groups would lose their machines' number and class: ${groups.map(({ name }) => name).join(', ')}`,
+      message: `these groups would lose their machines' number and class: ${groups.map(({ name }) => name).join(', ')}`,
     });
   },
 );
