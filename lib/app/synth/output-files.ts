@@ -16,7 +16,7 @@ import type { PendingFileProps } from './pending-file';
 import { PendingFile } from './pending-file';
 import { hasPlaceholder } from './value-resolver';
 
-// Read by the warning at process exit, which only has a reference to the app.
+// Read by the check at process exit, which only has a reference to the app.
 const written = new WeakSet<IConstruct>();
 
 /** Whether `OutputFiles.write` has written files of an app. */
@@ -104,6 +104,7 @@ export function toPendingFiles(constructs: readonly IConstruct[]): { pending: Pe
 function pendingFileOf(file: OutputFile, content: unknown): PendingFile {
   if (hasTerraformToken(file.path)) rejectTerraformValue(file, 'path');
   if (SecretValue.isSecretValue(content)) {
+    if (hasTerraformToken(content.placeholder)) rejectTerraformValue(file, 'content');
     const mode = file.mode ?? OWNER_ONLY;
     if ((mode & OTHERS) !== 0) {
       const message = 'the file holds a secret, and its mode lets others read it';

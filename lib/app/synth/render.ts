@@ -211,12 +211,15 @@ function inspect(json: unknown, markers: Markers): Inspection {
   const found: Inspection = { secrets: [], terraform: [], placeholders: [], reserved: [], foreign: [] };
   const key: string[] = [];
   const above: unknown[] = [];
+  const isSecretObject = isPlain(json) && json.kind === 'Secret';
   const text = (value: string): void => {
     if (!markers.isIn(value) && hasReservedChar(value)) found.reserved.push([...key]);
     const lost = lostPart(value);
     if (lost !== undefined) found.foreign.push({ key: [...key], what: lost });
     if (value.length < SHORTEST_TRACE) return;
-    if (hasTerraformToken(value)) found.terraform.push([...key]);
+    const isEncoded = isSecretObject && key[0] === 'data';
+    if (hasTerraformToken(value) || (isEncoded && hasTerraformToken(Buffer.from(value, 'base64').toString('latin1'))))
+      found.terraform.push([...key]);
     if (hasPlaceholder(value)) found.placeholders.push([...key]);
     if (!markers.isIn(value)) return;
     for (const secret of markers.find(value)) {

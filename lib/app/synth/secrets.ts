@@ -1,7 +1,9 @@
 import type { Finding, SecretValue } from '../../core';
 import { KvorumError, OutputFile } from '../../core';
 import { CORE } from '../../core/errors/codes';
+import { hasTerraformToken } from '../../core/schema/terraform-token';
 import type { ReadSecrets } from '../../core/secrets/secret-value';
+import { APP } from '../codes';
 import type { PendingFile, Reveal } from './pending-file';
 
 /** The values of all secrets of a synth. */
@@ -11,9 +13,18 @@ export interface ResolvedSecrets {
   readonly errors: readonly KvorumError[];
 }
 
+/** It gets every value on the way to a secret, so it sees a Terraform token before any encoding hides it. */
+class CheckedSecrets extends Map<SecretValue, string> {
+  public override set(secret: SecretValue, value: string): this {
+    if (!hasTerraformToken(value)) return super.set(secret, value);
+    const message = `the secret ${secret.source} contains a value that is known only after terraform apply`;
+    throw new KvorumError(APP.tokenInManifest, undefined, { message });
+  }
+}
+
 /** Resolves every secret of the files, each once. */
 export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets {
-  const known: ReadSecrets = new Map();
+  const known: ReadSecrets = new CheckedSecrets();
   const values = new Map<SecretValue, string>();
   const errors = new Map<string, KvorumError>();
   for (const { secret, scope } of pending.flatMap((file) => file.secrets)) {
