@@ -59,11 +59,23 @@ export const CHANGES = {
   }),
   unknownCluster: defineFinding('operations', {
     code: 'KV8513',
-    level: 'warning',
+    level: 'error',
     title: 'the lock has a cluster that the program does not have',
     explanation:
-      'A cluster in the program has the same masters, so it was probably renamed. Until the program declares the rename, its changes are not compared with the lock.',
+      'A cluster in the program has one of its host addresses, or its cloud prefix, so it was probably renamed. Without `moved`, its changes would not be compared with the lock, and nothing would be held back.',
+    // Sites may use the same private addresses.
+    advice: true,
     fix: "declare the new name in the cluster's `moved`",
+    source: 'kvorum',
+  }),
+  otherLock: defineFinding('operations', {
+    code: 'KV8520',
+    level: 'error',
+    title: 'a cluster is in a lock that the app does not read',
+    explanation:
+      'The program runs in another folder, names another lock, or uses a plain cdk8s.App. Nothing would be held back, so the output could remove masters or wipe machines. The synth looks for `*.lock.json` in the working folder, next to the program, and in their parents within the project.',
+    advice: true,
+    fix: "run the program in the project's folder, with a ClusterApp whose `lock` names that file",
     source: 'kvorum',
   }),
   fewerMasters: defineFinding('operations', {

@@ -15,7 +15,7 @@ export interface Owner {
 /** The extension of the file with the owner of a begun runbook. Its script may outlast a synth for another cluster. */
 export const OWNER_EXTENSION = '.owner';
 
-export function ownerOf({ identity, hosts }: ClusterRecord): Owner {
+export function ownerOf({ identity, hosts }: Pick<ClusterRecord, 'identity' | 'hosts'>): Owner {
   const masters = Object.values(hosts).flatMap(({ role, address }) => (role === 'master' ? (address ?? []) : []));
   return { identity, masters: masters.sort() };
 }

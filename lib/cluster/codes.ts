@@ -70,11 +70,12 @@ export const CLUSTER = {
   }),
   plainApp: defineFinding('cluster', {
     code: 'KV2508',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'only the manifests of a cluster were written',
     explanation:
       'A plain cdk8s.App writes manifests only. The runbooks and the files for hosts and for the installer are ' +
-      'missing, and changes are not compared with the lock.',
+      'missing, so the program exits with 1. Acknowledge this if you only need the manifests.',
     fix: "create the cluster in a ClusterApp; if its files have no secrets, you can instead call OutputFiles.write(app, 'kvorum.out') after app.synth()",
     source: 'kvorum',
   }),

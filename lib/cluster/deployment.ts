@@ -4,9 +4,7 @@ import { join } from 'node:path';
 import { Construct } from 'constructs';
 import type { IConstruct } from 'constructs';
 
-import { PLAN_WITHOUT_LOCK } from '../app/planned-app';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import type { Lock } from '../changes/lock/lock';
 import { serializeLock } from '../changes/lock/lock-text';
 import type { Finding } from '../core/errors/finding';
 import { Findings } from '../core/errors/findings';
@@ -16,11 +14,16 @@ import { buildClusterMap } from '../picture/cluster-map';
 import { renderTopologySvg } from '../picture/topology-svg';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
+import { lockFileOf } from './app-lock';
+import { watchBypassedLock } from './bypassed-lock';
 import type { EarlierRuns } from './earlier-runs';
 import { planModule } from './plan-module';
 import type { RecordedCluster } from './record';
 import { recordOf } from './record';
 import { findLeakedSecrets, watchSecretFile } from './lock-secrets';
+
+/** The ID of the construct with a cluster's record and its picture. */
+export const RECORD_FILES = 'deployment';
 
 /**
  * Writes a cluster's record, and compares it with the lock if there is one. A change that the cluster would reject is
@@ -31,7 +34,7 @@ import { findLeakedSecrets, watchSecretFile } from './lock-secrets';
  */
 export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | Refusal)[], earlier: EarlierRuns): void {
   const { chart, folder, deployed } = cluster.context;
-  const files = new Construct(chart, 'deployment');
+  const files = new Construct(chart, RECORD_FILES);
   const write = (id: string, produce: () => string): void => {
     new OutputFile(files, id, { path: `${folder}/${id}.json`, content: FileContent.lazy(produce) });
   };
@@ -44,6 +47,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
     let record: ClusterRecord | undefined;
     write('shape', () => serializeLock({ [folder]: (record = recordOf(cluster)) }));
     draw(() => record ?? recordOf(cluster));
+    watchBypassedLock(cluster);
     watchUnguarded(cluster);
     return;
   }
@@ -71,10 +75,6 @@ function watchUnguarded(cluster: RecordedCluster): void {
   const { chart, folder, masters } = cluster.context;
   const { root } = chart.node;
   const { kvorumOutdir } = root as { readonly kvorumOutdir?: unknown };
-  const hosts = Object.fromEntries(
-    cluster.hosts.hosts.map(({ name, role, address }) => [name, { role, address: address.ifFixed }]),
-  );
-  locks.get(root)?.unknown.set(folder, hosts);
   // Tests, and programs with `lock: false`, skip the comparison.
   if (typeof kvorumOutdir !== 'string' || lockFileOf(root) === undefined) return;
   const before = mastersAt(join(kvorumOutdir, folder, 'shape.json'), folder);
@@ -107,54 +107,4 @@ function takesOver(chart: IConstruct): boolean {
       ._acknowledgements()
       .some((one) => one.code === code),
   );
-}
-
-/** The lock of an app, and the names of its clusters that are in the program. */
-interface KnownLock {
-  readonly lock: Lock;
-  readonly known: Set<string>;
-  /** The hosts of the clusters that are not in the lock. */
-  readonly unknown: Map<string, ClusterRecord['hosts']>;
-}
-
-// Shared by the clusters of an app, which are constructed independently of each other.
-const locks = new WeakMap<IConstruct, KnownLock>();
-
-/**
- * A cluster as recorded in the lock, or undefined if it is not there.
- *
- * @param moved Maps the cluster and host names in the lock to their new names.
- */
-export function deployedCluster(
-  cluster: IConstruct,
-  moved: Readonly<Record<string, string>>,
-): ClusterRecord | undefined {
-  const { path } = cluster.node;
-  const found = lockOf(cluster);
-  if (found === undefined) return undefined;
-  const { name, record } = found.lock._moved(path, moved);
-  if (record !== undefined) found.known.add(name);
-  return record;
-}
-
-/** The lock of an app; undefined without one, and under a plain cdk8s.App. It is read once. */
-function lockOf({ node: { root } }: IConstruct): KnownLock | undefined {
-  const read = locks.get(root);
-  if (read !== undefined) return read;
-  const lockFile = lockFileOf(root);
-  // Most programs have no lock, and do not need to load the module.
-  if (lockFile === undefined || !existsSync(lockFile)) return undefined;
-  const lock = planModule().Lock.read(lockFile);
-  if (lock === undefined) return undefined;
-  const found = { lock, known: new Set<string>(), unknown: new Map<string, ClusterRecord['hosts']>() };
-  locks.set(root, found);
-  Findings.of(root).addCheck(() =>
-    found.lock._renamed(found.known, found.unknown).map((finding): Finding => ({ ...finding, scope: root })),
-  );
-  return found;
-}
-
-function lockFileOf(root: IConstruct): string | undefined {
-  const { lockFile } = root as { readonly lockFile?: unknown };
-  return typeof lockFile === 'string' && !process.env[PLAN_WITHOUT_LOCK] ? lockFile : undefined;
 }

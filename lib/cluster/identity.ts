@@ -6,6 +6,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { IInfrastructure } from '../roles/roles';
 import { IDENTITY_FILE } from '../runbooks/script/identity';
+import { recordedFields } from './record';
 
 /** Writes the file by which the scripts and the commands tell their cluster from others with the same name. */
 export function writeIdentity(
@@ -17,8 +18,7 @@ export function writeIdentity(
   // In a cloud, bootstrap.sh reads it too.
   if (!isDhctlInfrastructure(infrastructure) && (serializeOwner(owner) === '' || _hasRunbooks === false)) return;
   const content = FileContent.lazy(() => {
-    const fields =
-      deployed?.fields ?? Object.fromEntries(describe().flatMap((one) => Object.entries(one.fields ?? {})));
+    const fields = deployed?.fields ?? recordedFields(describe());
     return serializeOwner(owner, cloudPlace({ fields }));
   });
   new OutputFile(chart, IDENTITY_FILE, { path: `${folder}/runbooks/${IDENTITY_FILE}`, content });

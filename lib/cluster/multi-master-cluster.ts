@@ -24,12 +24,13 @@ import type { ClusterStep } from '../topology/cluster-step';
 import { recordSteps, stepsOf } from '../topology/cluster-step';
 import { TOPOLOGY } from '../topology/codes';
 import type { Replicas } from '../topology/quorum';
+import { deployedCluster } from './app-lock';
 import { writeBackupScripts } from './backup-scripts';
 import { bindStrategies } from './bind-strategies';
 import type { MultiMasterClusterProps } from './cluster-props';
 import { checkClusterProps } from './cluster-props';
 import { CLUSTER } from './codes';
-import { deployedCluster, watchChanges } from './deployment';
+import { watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
 import { writeIdentity } from './identity';
@@ -194,7 +195,7 @@ export class MultiMasterCluster extends Chart {
   /** The hosts as they are exposed to programs. With existing hosts and Deckhouse, the first master is already a node. */
   private hostsOf(plan: HostPlan): HostPlan {
     if (!(this.infrastructure instanceof ExistingHosts && Deckhouse.isDeckhouse(this.distribution))) return plan;
-    return { ...plan, hosts: hostsAfterDhctl(plan.hosts, this.context.firstMaster) };
+    return { ...plan, hosts: hostsAfterDhctl(plan.hosts, this.context) };
   }
 
   private warnOfDefaults(props: MultiMasterClusterProps): void {

@@ -32,7 +32,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const descriptions = describe();
   const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
   const held = mergeHeldValues(descriptions);
-  const fields = Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
+  const fields = recordedFields(descriptions);
   const objects = recordedObjects(context, held);
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
@@ -49,16 +49,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     ...(kubernetes === undefined ? {} : { kubernetes }),
     masters: context.masters,
     ...(moved === undefined ? {} : { moved }),
-    hosts: Object.fromEntries(
-      hosts.hosts.map(({ name, role, address, zone }): [string, RecordedHost] => [
-        name,
-        {
-          role,
-          ...(address.ifFixed === undefined ? {} : { address: address.ifFixed }),
-          ...(zone === undefined ? {} : { zone }),
-        },
-      ]),
-    ),
+    hosts: recordedHosts(hosts),
     route: Object.assign({}, ...descriptions.map(({ route }) => route)) as ClusterRecord['route'],
     fields,
     held,
@@ -84,6 +75,25 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     record,
     descriptions.flatMap(({ _unknown = [] }) => _unknown),
   );
+}
+
+/** The hosts as the lock records them. */
+export function recordedHosts({ hosts }: HostPlan): ClusterRecord['hosts'] {
+  return Object.fromEntries(
+    hosts.map(({ name, role, address, zone }): [string, RecordedHost] => [
+      name,
+      {
+        role,
+        ...(address.ifFixed === undefined ? {} : { address: address.ifFixed }),
+        ...(zone === undefined ? {} : { zone }),
+      },
+    ]),
+  );
+}
+
+/** The fields that all strategies record. */
+export function recordedFields(descriptions: readonly ClusterDescription[]): ClusterRecord['fields'] {
+  return Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
 }
 
 /** Several strategies may hold something back for the same runbook. */

@@ -18,7 +18,7 @@ import type { InstalledHost } from './dhctl/host-checks';
 import { migratedInstances } from './dhctl/yandex-migration';
 import { ExistingObjects } from './existing-objects';
 import type { ModuleSettings } from './modules/module-settings';
-import { ControlPlaneManager, GlobalSettings, NodeManager } from './modules/module-settings';
+import { ControlPlaneManager, GlobalSettings, NodeManager, tolerateDeployedGroups } from './modules/module-settings';
 import { addModules } from './modules/platform-modules';
 import { SchedulerExtenders } from './modules/scheduler-extenders';
 import type { AddNodeGroupOptions } from './nodes/add-node-group';
@@ -83,7 +83,7 @@ export class DeckhouseCluster {
     public readonly release: DeckhouseRelease,
   ) {
     const chart: Construct = context.chart;
-    const hosts = hostsAfterDhctl(input.hosts.hosts, context.firstMaster);
+    const hosts = hostsAfterDhctl(input.hosts.hosts, context);
     const errors = new ErrorCollector();
     // A rejected part stays undefined but is never used, because the constructor throws at the end.
     const attempt = <T>(part: () => T): T => errors.attempt(part) as T;
@@ -172,6 +172,7 @@ export class DeckhouseCluster {
     }
     rejectHostSettings(context, hosts, errors);
     errors.throwAll();
+    if (context.deployed !== undefined) tolerateDeployedGroups(this.globalSettings, context.deployed);
     if (provider !== undefined) this.keepMigratedMachines(provider);
   }
 

@@ -106,8 +106,9 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
   return takeChanges(
     deployed,
     program,
-    ({ effect, delivery }) =>
+    ({ target, effect, delivery }) =>
       ORDINARY.has(effect) &&
+      !(delivery === 'deletion' && PLATFORMS.some(({ neverPruned }) => neverPruned?.includes(kindOf(target.name)))) &&
       delivery !== 'network' &&
       (isUpdate || !['person', 'host update', 'node', 'interactive'].includes(delivery)),
   );

@@ -1,3 +1,4 @@
 export { ClusterChanges } from './cluster-changes';
 export { CHANGES } from '../changes/codes';
-export { Lock } from '../changes/lock/lock';
+export { Lock, readLock } from '../changes/lock/lock';
+export { describeSharedMachines, isEntryOf } from '../changes/lock/same-cluster';

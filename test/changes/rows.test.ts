@@ -179,23 +179,14 @@ it('notes that a runbook pauses the Deckhouse converge, if there is one', () => 
 });
 
 describe('a node that stays, and loses its StaticInstance', () => {
-  it('is held back if it is a master', () => {
-    const { code, text, app } = changed(onHosts({ bootstrapped: 3 }), adopted(onHosts(), folder()));
-    expect(code).toBe(3);
-    expect(text).toMatch(/> node master-1 .*needs a runbook.*keep its StaticInstance/);
-    const manifests = readFileSync(join(app.outdir, 'prod.k8s.yaml'), 'utf8');
-    expect(manifests.match(/name: master-[12]$/gm)).toHaveLength(2);
-    expect(manifests).toContain('count: 2');
-  });
+  const [first, second] = workersOf(2);
 
-  it('has an unknown effect if it is a worker', () => {
-    const [first, second] = workersOf(2);
-    const found = rows(
-      onHosts({ workers: workersOf(2) }),
-      onHosts({ workers: [first!, { ...second!, bootstrapped: true }] }),
-    );
-    expect(found[0]).toMatch(/^~ node worker-1 .*effect unknown/);
-    expect(found.join()).toContain('2 -> 1 | adds or removes nodes; Deckhouse chooses which machines to clean up');
+  it.each([
+    ['master-1', onHosts({ workers: workersOf(2), bootstrapped: 3 })],
+    ['worker-1', onHosts({ workers: [first!, { ...second!, bootstrapped: true }] })],
+  ])('is rejected: %s', (name, program) => {
+    const { code, text } = changed(program, adopted(onHosts({ workers: workersOf(2) }), folder()));
+    expect([code, text]).toEqual([1, expect.stringMatching(`KV8511 .*node ${name} .*\n.*Deckhouse wipes a machine`)]);
   });
 
   it('is not confused with a node that never had one', () => {

@@ -20,14 +20,6 @@ const program = (wish: OnHosts): Program => onHosts({ ...wish, cluster: { runboo
 const ALLOWED: readonly (readonly [string, OnHosts, OnHosts])[] = [
   ['three masters and one', {}, { masters: 1 }],
   ['an arbiter and one master', { masters: '2+arbiter' }, { masters: 1 }],
-  ['masters with and without StaticInstances', {}, { bootstrapped: 3 }],
-  [
-    'an arbiter with and without a StaticInstance',
-    { masters: '2+arbiter' },
-    { masters: '2+arbiter', isArbiterNode: true },
-  ],
-  ['a worker with and without a StaticInstance', {}, { workers: BY_HAND }],
-  ['two workers, and one that was joined by hand', { workers: workersOf(2) }, { workers: BY_HAND }],
   ['a group with and without a count', { group: { count: 0 } }, {}],
   ['a label and one master', { deckhouse: { selectorLabel: 'role' }, workers: [] }, { masters: 1, workers: [] }],
   ['a selector and one master', { deckhouse: { masters: { labelSelector: CUSTOM } } }, { masters: 1 }],
@@ -36,6 +28,20 @@ const ALLOWED: readonly (readonly [string, OnHosts, OnHosts])[] = [
 it.each(ALLOWED)('between %s, in both directions', (_, one, other) => {
   expect(updateProblems(write(program(one), folder()), program(other), folder())).toEqual([]);
   expect(updateProblems(write(program(other), folder()), program(one), folder())).toEqual([]);
+});
+
+it.each<readonly [string, OnHosts, OnHosts]>([
+  ['masters with and without StaticInstances', {}, { bootstrapped: 3 }],
+  [
+    'an arbiter with and without a StaticInstance',
+    { masters: '2+arbiter' },
+    { masters: '2+arbiter', isArbiterNode: true },
+  ],
+  ['a worker with and without a StaticInstance', {}, { workers: BY_HAND }],
+  ['two workers, and one that was joined by hand', { workers: workersOf(2) }, { workers: BY_HAND }],
+])('between %s, only if the nodes gain one', (_, managed, byHand) => {
+  expect(updateProblems(write(program(byHand), folder()), program(managed), folder())).toEqual([]);
+  expect(updateProblems(write(program(managed), folder()), program(byHand), folder())).toBeUndefined();
 });
 
 it('a group that has lost its last host keeps its selector, if the program still describes it', () => {

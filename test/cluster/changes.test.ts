@@ -98,7 +98,13 @@ const NODES: readonly Row[] = [
     /nothing changes/,
   ],
   ['a new group', onHosts({ group: false }), onHosts(), 2, /\+ NodeGroup database$/m],
-  ['a group less', onHosts(), onHosts({ group: false }), 2, /- NodeGroup database$/m],
+  [
+    'a group less',
+    onHosts(),
+    onHosts({ group: false }),
+    2,
+    /- NodeGroup database +apply does not delete it: run `kubectl delete nodegroup database`$/m,
+  ],
   [
     'internalNetworkCIDRs',
     onHosts({ deckhouse: { internalNetworkCIDRs: ['10.0.0.0/24'] } }),
@@ -325,8 +331,8 @@ const HOSTS: readonly Row[] = [
     'a worker with another name',
     onHosts(),
     onHosts({ workers: [{ name: 'worker-7', address: '10.0.0.20' }] }),
-    3,
-    /> host worker-0 +needs a runbook: remove-nodes\n[^]*StaticInstance worker-7 .*held back/,
+    1,
+    /KV8511 .*worker-0 -> worker-7\n.*a node cannot be renamed/,
   ],
   [
     'a node that gets a StaticInstance',

@@ -73,6 +73,7 @@ export function onHosts(wish: OnHosts = {}): Program {
 
 /** Options of `inCloud`. */
 export interface InCloud {
+  readonly id?: string;
   readonly masters?: number;
   readonly cloud?: Partial<DhctlYandexCloudProps>;
   readonly machine?: Partial<YandexInstanceClassSpec>;
@@ -89,7 +90,7 @@ const ZONES = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'] as const;
 export function inCloud(wish: InCloud = {}): Program {
   const { masters = 3 } = wish;
   return (app) => {
-    const cluster = new MultiMasterCluster(app, 'prod', {
+    const cluster = new MultiMasterCluster(app, wish.id ?? 'prod', {
       replicas: masters as 3,
       distribution: new Deckhouse({
         release: DeckhouseRelease.of(wish.release ?? '1.76'),

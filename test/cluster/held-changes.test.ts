@@ -20,7 +20,8 @@ const manifests = (app: ClusterApp): string => readFileSync(join(app.outdir, 'pr
 const newImage = { instanceClass: { cores: 4, memory: 8192, imageID: 'fd80example0image111' } };
 
 describe('a change that waits for its runbook', () => {
-  const masters = /kind: StaticInstance\nmetadata:\n {2}labels:\n {4}node-group: master/g;
+  const masters =
+    /kind: StaticInstance\nmetadata:\n {2}annotations:(?:\n {4}.*)+\n {2}labels:\n {4}node-group: master/g;
   const countOf = (app: ClusterApp): number => [...manifests(app).matchAll(masters)].length;
 
   it('leaves the masters in the manifests', () => {
@@ -135,9 +136,11 @@ describe('a change that waits for its runbook', () => {
   ])('keeps an arbiter that %s as it is', (_, before, after, places) => {
     const { app } = changed(after, adopted(before, folder()));
     // Its group, the label and the taint of it, and its machine.
-    expect(manifests(app).match(/kind: NodeGroup\nmetadata:\n {2}name: arbiter$|etcd-arbiter/gm) ?? []).toHaveLength(
-      places,
-    );
+    expect(
+      manifests(app).match(
+        /kind: NodeGroup\nmetadata:\n {2}annotations:(?:\n {4}.*)+\n {2}name: arbiter$|etcd-arbiter/gm,
+      ) ?? [],
+    ).toHaveLength(places);
     expect(manifests(app).includes('name: arbiter-0')).toBe(places > 0);
     expect(printed()).toContain('run kvorum.out/prod/runbooks/scale-masters.md');
   });

@@ -1,10 +1,9 @@
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
 import { ProcessWrites } from '../../lib/app/writer/process-writes';
-import { found } from '../support/findings';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import type { Program } from './changed-programs';
@@ -57,27 +56,7 @@ describe('without a lock, the number of masters', () => {
     expect(printed()).toContain('KV8512');
     expect(printed()).not.toContain('KV8515');
     writeFileSync(join(folder(), 'kvorum.out/prod/shape.json'), '{');
+    rmSync(lock);
     expect(() => synthesized(onHosts({ masters: 1 }))).not.toThrow();
-  });
-});
-
-describe('a lock with clusters that the program does not have', () => {
-  const codes = (program: Program, lock: string): readonly string[] => {
-    const app = ClusterApp.forTesting({ lock });
-    program(app);
-    return found(app).filter((code) => code.includes('KV8513'));
-  };
-  const elsewhere = { 'master-0': '10.9.0.10', 'master-1': '10.9.0.11', 'master-2': '10.9.0.12' };
-
-  it('may be shared by several programs', () => {
-    const lock = adopted(onHosts(), folder());
-    expect(codes(onHosts({ id: 'test', addresses: elsewhere, workers: [] }), lock)).toEqual([]);
-    expect(codes(() => undefined, lock)).toEqual([]);
-  });
-
-  it('detects a renamed cluster if the masters are the same', () => {
-    const lock = adopted(onHosts(), folder());
-    expect(codes(onHosts({ id: 'production' }), lock)).toHaveLength(1);
-    expect(codes(onHosts({ id: 'production', cluster: { moved: { prod: 'production' } } }), lock)).toEqual([]);
   });
 });

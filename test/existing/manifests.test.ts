@@ -10,6 +10,7 @@ import { codesOf, refusals } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import { freshFolder } from '../support/folders';
 import { d8, GROUP, INSTALL, PLATFORM, put, staticInstance, stream } from './samples';
+import { asWritten } from '../support/manifests';
 
 const folder = freshFolder();
 let app: ClusterApp;
@@ -33,7 +34,7 @@ it('returns every object, as its typed class if there is one', () => {
   };
   const objects = [...PLATFORM, older, namesake];
   const manifests = Manifests.fromFiles(chart, 'all', [put(folder(), { 'a.yaml': stream(...objects) })]);
-  expect(new Set(loadAll(app.synthYaml()))).toEqual(new Set(objects));
+  expect(new Set(loadAll(app.synthYaml()))).toEqual(new Set(objects.map(asWritten)));
   expect(manifests.find('NodeGroup', 'web')).toBeInstanceOf(NodeGroup);
   expect(manifests.find('StaticInstance', 'web-1')).toBeInstanceOf(StaticInstance);
   expect(manifests.find('User', 'a:b').constructor).toBe(ApiObject);
@@ -44,7 +45,7 @@ it('has ids that do not depend on files, and drops what a server has filled in',
   expect(Manifests.fromYaml(chart, 'all', stored).objects.map(({ node }) => node.id)).toEqual([
     'NodeGroup_deckhouse.io_web',
   ]);
-  expect(loadAll(app.synthYaml())).toEqual(loadAll(GROUP));
+  expect(loadAll(app.synthYaml())).toEqual(loadAll(GROUP).map(asWritten));
 });
 
 it('applies patches, and checks their result', () => {

@@ -123,13 +123,13 @@ test('many apps in one program add one listener', () => {
 });
 
 describe('a cluster in a plain cdk8s.App', () => {
-  const plain = (end: string): string =>
-    program(end).replace('new ClusterApp()', `new (require(${JSON.stringify(require.resolve('cdk8s'))}).App)()`);
+  const plain = (end: string, ids?: readonly string[]): string =>
+    program(end, ids).replace('new ClusterApp()', `new (require(${JSON.stringify(require.resolve('cdk8s'))}).App)()`);
 
-  it('is written without its runbooks and files, which is reported once, at the end', () => {
+  it('fails once, at the end, because its files are not written', () => {
     const { status, stderr } = node(plain('app.synth(); app.synth();'));
-    expect([status, stderr.match(/KV2508|KV1404/g)]).toEqual([0, ['KV2508']]);
-    expect(stderr).toContain('warning KV2508 [prod]: only the manifests of prod were written: the runbooks');
+    expect([status, stderr.match(/KV2508|KV1404/g)]).toEqual([1, ['KV2508']]);
+    expect(stderr).toContain('KV2508 [prod]: only the manifests of prod were written: the runbooks');
     expect(stderr).toContain("OutputFiles.write(app, 'kvorum.out')");
   });
 
@@ -144,6 +144,13 @@ describe('a cluster in a plain cdk8s.App', () => {
     expect([status, stderr]).toEqual([0, expect.not.stringMatching(/KV2508|KV1404/) as string]);
   });
 
+  it('loses nothing if it has only manifests', () => {
+    expect(node(plain("new MultiMasterCluster(app, 'prod', { replicas: 3 }); app.synth();", []))).toMatchObject({
+      status: 0,
+      stderr: expect.not.stringContaining('KV2508'),
+    });
+  });
+
   it('gets only the advice that works if its files have secrets', () => {
     const end = `const { OutputFile, SecretValue } = require(${library});
       new OutputFile(app.node.findChild('prod'), 'key', { path: 'key', content: SecretValue.unsafePlainText('k') });
@@ -155,8 +162,8 @@ describe('a cluster in a plain cdk8s.App', () => {
   });
 
   it('does not hide an unwritten file outside the cluster', () => {
-    const file = `new (require(${library}).OutputFile)(app, 'note', { path: 'note.txt', content: '' });`;
-    const { stderr } = node(plain(`${file} app.synth();`));
+    const note = `new (require(${library}).OutputFile)(app, 'note', { path: 'note.txt', content: '' });`;
+    const { stderr } = node(plain(`${note} app.synth();`));
     expect(stderr.match(/KV\d+ \[.*?\]/g)).toEqual(['KV1404 [note]', 'KV2508 [prod]']);
   });
 
@@ -175,14 +182,14 @@ describe('a machine config in a plain app', () => {
     const config = new MachineConfig(app, 'lb-0', { os, parts: [new Hostname()] });
     ${end}`;
 
-  it.each(['cdk8s', 'cdktf'])('gives one warning under %s, with its files and the fix', (name) => {
+  it.each(['cdk8s', 'cdktf'])('fails with one error under %s, with its files and the fix', (name) => {
     const { status, stdout, stderr } = node(machine('app.synth(); app.synth();', plainApp(name)));
-    expect([status, stdout, stderr.match(/KV\d+ \[.*?\]/g)]).toEqual([0, '', ['KV1404 [lb-0]']]);
+    expect([status, stdout, stderr.match(/KV\d+ \[.*?\]/g)]).toEqual([1, '', ['KV1404 [lb-0]']]);
     expect(stderr).toContain('did not write hosts/lb-0/lb-0.bu, hosts/lb-0/lb-0.ign');
     expect(stderr).toContain("OutputFiles.write(app, 'kvorum.out')");
   });
 
-  it('warns only about the files that OutputFiles.write has left out', () => {
+  it('reports only the files that OutputFiles.write has left out', () => {
     const other = "new OutputFile(app, 'note', { path: 'note.txt', content: '' });";
     const { stderr } = node(machine(`${other} app.synth(); OutputFiles.write(config, 'kvorum.out');`));
     expect(stderr.match(/KV\d+ \[.*?\]/g)).toEqual(['KV1404 [note]']);
@@ -196,7 +203,7 @@ describe('a machine config in a plain app', () => {
     ['the program fails', machine('app.synth(); process.exitCode = 1;'), 1],
     ['a test runner runs it', `globalThis.it = () => undefined; ${machine('app.synth();')}`, 0],
     ['the app is a ClusterApp', machine('app.synth();', 'new ClusterApp()'), 0],
-  ])('gives no warning if %s', (_, text, status) => {
+  ])('gives no error if %s', (_, text, status) => {
     expect(node(text)).toEqual({ status, stdout: '', stderr: '' });
   });
 });

@@ -128,7 +128,9 @@ describe('kvorum accept --ordinary', () => {
 
   it('neither creates a lock nor adds to it', () => {
     const lock = adopted(onHosts(), folder());
-    expect(accept(lock, onHosts({ id: 'test', workers: [] }))).toContain('test: not in the lock yet\n');
+    expect(
+      accept(lock, onHosts({ id: 'test', masters: 1, addresses: { 'master-0': '10.9.0.10' }, workers: [] })),
+    ).toContain('test: not in the lock yet\n');
     const { app } = changed(onHosts(), lock);
     const none = join(folder(), 'none.json');
     const { code, err } = kvorum('accept', '--ordinary', '--lock', none, '--output', app.kvorumOutdir);

@@ -19,3 +19,18 @@ export function manifestOf(objects: readonly Manifest[], kind: string, name?: st
   if (found === undefined) throw new Error(`there is no ${kind} ${name ?? ''}`);
   return found;
 }
+
+/** The annotations of module settings and of the objects of nodes. */
+export const NEVER_PRUNED = {
+  'argocd.argoproj.io/sync-options': 'Prune=false,Delete=false',
+  'kustomize.toolkit.fluxcd.io/prune': 'disabled',
+};
+
+/** An object as its construct writes it. */
+export function asWritten(object: any): Manifest {
+  if (!['ModuleConfig', 'NodeGroup', 'SSHCredentials', 'StaticInstance'].includes(object.kind)) return object;
+  return {
+    ...object,
+    metadata: { ...object.metadata, annotations: { ...NEVER_PRUNED, ...object.metadata.annotations } },
+  };
+}

@@ -13,6 +13,8 @@ export interface PlatformRules {
   readonly fieldEffects?: FieldEffects;
   /** The kinds of objects that stand for a host, and have its name. */
   readonly hostKinds?: readonly string[];
+  /** The kinds that GitOps does not delete when they leave the program. */
+  readonly neverPruned?: readonly string[];
   /** For each runbook, the other runbooks whose held values it changes. */
   readonly sharedHolds?: Readonly<Record<string, readonly string[]>>;
   /** The order in which kinds are applied when masters are added. It is reversed otherwise. */

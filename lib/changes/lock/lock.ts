@@ -14,7 +14,6 @@ import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { isOlderRelease, LIBRARY_VERSION } from '../../core/version';
 import { NotJson } from '../../yaml/json-tokens';
 import { LineMap } from '../../yaml/line-map';
-import type { ChangeFinding } from '../change';
 import { CHANGES } from '../codes';
 import type { ClusterRecord } from './cluster-record';
 import { CLUSTER_RECORD } from './cluster-record';
@@ -166,31 +165,6 @@ export class Lock {
     return { name: known, record: record && renamedHosts(record, moved) };
   }
 
-  /**
-   * Reports each cluster that the program seems to have renamed. Other clusters in the lock are not reported, because
-   * they may belong to another program.
-   *
-   * @param known The names under which the lock stores the program's clusters.
-   * @param others The program's clusters that are not in the lock, by name.
-   * @internal
-   */
-  public _renamed(
-    known: ReadonlySet<string>,
-    others: ReadonlyMap<string, ClusterRecord['hosts']>,
-  ): readonly ChangeFinding[] {
-    const missing = new Map(
-      this.clusters.filter((name) => !known.has(name)).map((name) => [mastersIn(this.records[name]!.hosts), name]),
-    );
-    return [...others].flatMap(([name, hosts]): readonly ChangeFinding[] => {
-      const masters = mastersIn(hosts);
-      const former = masters === '' ? undefined : missing.get(masters);
-      if (former === undefined) return [];
-      const message = `${name} has the masters of ${former}, which the program does not have`;
-      const fix = `if ${former} was renamed, set \`moved: { '${former}': '${name}' }\` on ${name}; if these are two clusters, run \`kvorum accept --adopt ${name}\``;
-      return [{ type: CHANGES.unknownCluster, details: { message, fix } }];
-    });
-  }
-
   /** A copy of this lock with a cluster added or updated. */
   public with(name: string, record: ClusterRecord): Lock {
     return new Lock({ ...this.records, [name]: record });
@@ -217,14 +191,14 @@ export class Lock {
   }
 }
 
-/** The masters and their addresses. Empty if an address is unknown. */
-function mastersIn(hosts: ClusterRecord['hosts']): string {
-  const masters = Object.entries(hosts).filter(([, { role }]) => role === 'master');
-  if (masters.some(([, { address }]) => address === undefined)) return '';
-  return masters
-    .map(([name, { address }]) => `${name} ${address}`)
-    .sort()
-    .join(', ');
+/** A lock, or undefined if it cannot be read: a merge conflict must not stop a repair, or another app. */
+export function readLock(file: string): Lock | undefined {
+  try {
+    return Lock.read(file);
+  } catch (e) {
+    if (KvorumError.isKvorumError(e)) return undefined;
+    throw e;
+  }
 }
 
 /** Schemas treat null as an omitted value, but every name in a lock must have a record. */

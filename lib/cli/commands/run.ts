@@ -1,10 +1,10 @@
+import { readLock } from '../../changes/lock/lock';
 import type { TerminalStyle } from '../../core/terminal/style';
 import { styleOf } from '../../core/terminal/style';
 import { formatTable } from '../../core/terminal/table';
 import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import { unlessDamaged } from '../../tools/project/current-output';
 import { readPlan } from '../../tools/project/deployed-clusters';
-import { readLock } from '../../tools/project/last-output';
 import type { RunbookFolder } from '../../tools/runbooks/runbook-folder';
 import { findRunbookFolders, requireOneCluster } from '../../tools/runbooks/runbook-folder';
 import { section } from '../../tools/system/section';

@@ -397,11 +397,12 @@ export const CORE = {
   }),
   unwrittenFile: defineFinding('core', {
     code: 'KV1404',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'an output file was not written',
     explanation:
       'A plain cdk8s.App writes only manifests, and a plain cdktf.App only stacks. Other files, such as Butane and ' +
-      'Ignition configs, are missing from the output.',
+      'Ignition configs, are missing from the output, so the program exits with 1.',
     fix:
       "use a ClusterApp, or call OutputFiles.write(app, 'kvorum.out') after app.synth(); files with secrets or with " +
       "place 'stack' need a ClusterApp",

@@ -1,7 +1,10 @@
 import type { IConstruct } from 'constructs';
 
 import { CORE } from '../errors/codes';
-import { formatWarning, isAcknowledged } from '../errors/findings';
+import type { FindingDetails } from '../errors/error';
+import { KvorumError } from '../errors/error';
+import type { FindingType } from '../errors/finding-type';
+import { isAcknowledged } from '../errors/findings';
 import { printWarning } from '../errors/warn';
 
 /** An OutputFile. */
@@ -22,7 +25,7 @@ export function isInPlainProgram(scope: IConstruct): boolean {
 }
 
 /**
- * Warns if a plain cdk8s.App or cdktf.App is synthesized without this file. The warning waits for the process to exit,
+ * Fails the program if a plain cdk8s.App or cdktf.App is synthesized without this file. The check waits for the process to exit,
  * because until then the program can still call `OutputFiles.write`.
  */
 export function watchFile(file: WatchedFile): void {
@@ -32,7 +35,7 @@ export function watchFile(file: WatchedFile): void {
   files.push(file);
 }
 
-/** Records that the files at and below a construct were written, or that another warning covers them. */
+/** Records that the files at and below a construct were written, or that another error covers them. */
 export function markFilesHandled(scope: IConstruct): void {
   Object.defineProperty(scope, HANDLED, { value: true });
 }
@@ -43,7 +46,7 @@ function watchApp(app: IConstruct): WatchedFile[] {
   // Outside its stacks, cdktf validates only the app.
   app.node.addValidation({
     validate: (): string[] => {
-      if (synthesized.size === 0) process.once('exit', warnAboutUnwrittenFiles);
+      if (synthesized.size === 0) process.once('exit', reportUnwrittenFiles);
       synthesized.add(app);
       return [];
     },
@@ -51,24 +54,30 @@ function watchApp(app: IConstruct): WatchedFile[] {
   return files;
 }
 
-function warnAboutUnwrittenFiles(exitCode: number): void {
+function reportUnwrittenFiles(exitCode: number): void {
   if (exitCode !== 0) return;
   for (const app of synthesized) {
     // The program may have removed constructs.
     const tree = new Set(app.node.findAll());
-    const unwritten = (filesOfApps.get(app) ?? []).filter((file) => tree.has(file) && needsWarning(file));
+    const unwritten = (filesOfApps.get(app) ?? []).filter((file) => tree.has(file) && isMissing(file));
     for (const [scope, files] of Map.groupBy(unwritten, ownerOf)) {
       const message = `the app is not a ClusterApp, so it did not write ${files.map(({ path }) => path).join(', ')}`;
-      printWarning(formatWarning({ type: CORE.unwrittenFile, scope, details: { message } }));
+      failAtExit(CORE.unwrittenFile, scope, { message });
     }
   }
 }
 
-function needsWarning(file: WatchedFile): boolean {
+/** Reports an error while the process exits, when nothing can catch it any more. */
+export function failAtExit(type: FindingType, scope: IConstruct, details: FindingDetails): void {
+  printWarning(new KvorumError(type, scope, details).message);
+  process.exitCode = 1;
+}
+
+function isMissing(file: WatchedFile): boolean {
   return !file.node.scopes.some((scope) => HANDLED in scope) && !isAcknowledged(CORE.unwrittenFile, file);
 }
 
-/** The construct that a warning names: the file's parent, unless that is the app, which has no path. */
+/** The construct that an error names: the file's parent, unless that is the app, which has no path. */
 function ownerOf(file: WatchedFile): IConstruct {
   const { scope, root } = file.node;
   return scope === undefined || scope === root ? file : scope;

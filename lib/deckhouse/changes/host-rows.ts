@@ -1,19 +1,25 @@
-import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import { needsRunbook } from '../../changes/compare/field-effects';
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { listLeavingWorkers } from '../../changes/rows/hosts';
 import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
+import { stringAt } from '../../core/schema/fields-at';
 
 export const REMOVE_NODES = 'remove-nodes';
 export const ADOPT_NODES = 'adopt-nodes';
 
-/** Lists workers that are removed, and nodes that gain or lose a StaticInstance. */
+/** Lists workers that are removed, nodes that are renamed, and those that gain or lose a StaticInstance. */
 export function diffHosts(records: Records): readonly DraftRow[] {
-  // As soon as a group's count drops, Deckhouse would pick a machine itself and clean it up.
-  const leaving = records.before.platform === 'Deckhouse' ? listLeavingWorkers(records, REMOVE_NODES) : [];
-  return [...leaving, ...listAdoptedNodes(records), ...listAbandonedNodes(records)];
+  if (records.before.platform !== 'Deckhouse') return [];
+  return [
+    ...listRenamedNodes(records),
+    // As soon as a group's count drops, Deckhouse would pick a machine itself and clean it up.
+    ...listLeavingWorkers(records, REMOVE_NODES),
+    ...listAdoptedNodes(records),
+    ...listAbandonedNodes(records),
+  ];
 }
 
 /** Without the runbook, Deckhouse would bootstrap these hosts again, or reject their StaticInstances. */
@@ -25,17 +31,34 @@ function listAdoptedNodes({ before, after }: Records): readonly DraftRow[] {
   }));
 }
 
-/**
- * Nodes that should stay but lose their StaticInstance, because of `bootstrapped: true` or a missing `ssh`. Their
- * group's count drops. For masters, that can cost the quorum, so the change is held back.
- */
+/** Nodes that stay but lose their StaticInstance. Their group's count drops, so Deckhouse wipes a machine. */
 function listAbandonedNodes({ before, after }: Records): readonly DraftRow[] {
-  const note = 'the count of its group decreases, and Deckhouse cleans up a machine: keep its StaticInstance';
-  return hostsThatGainInstance(after, before).map((name): DraftRow => {
-    const row = { ...startHostRow(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
-    return after.hosts[name]!.role === 'worker'
-      ? { ...row, effect: 'unknown' }
-      : { ...row, ...needsRunbook(SCALE_MASTERS) };
+  const note =
+    'without its StaticInstance, Deckhouse wipes a machine of the group. Keep `ssh` or set `existingCredentials`, and do not set `bootstrapped` or `joinBy` for this host';
+  return hostsThatGainInstance(after, before).map((name) => ({
+    ...startHostRow(name, 'node'),
+    property: 'set up by',
+    before: 'a StaticInstance',
+    effect: 'refused',
+    note,
+  }));
+}
+
+/** A runbook would remove the host under its old name, which wipes a machine that the program still has. */
+function listRenamedNodes({ before, after }: Records): readonly DraftRow[] {
+  const note =
+    'a node cannot be renamed, and its address cannot go to another host. Remove it from the program, apply that, and then add the new host';
+  const names = new Map(Object.entries(after.hosts).map(([name, { address }]) => [address, name]));
+  // `moved` renames the hosts of a record, but not their objects.
+  const instances = Object.values(before.held)
+    .flatMap((values) => Object.entries(values))
+    .filter(([key]) => kindOf(key) === 'StaticInstance')
+    .map(([key, instance]) => [stringAt(instance, 'spec', 'address'), nameOf(key)] as const);
+  const hosts = Object.entries(before.hosts).map(([name, { address }]) => [address, name] as const);
+  return [...new Map([...hosts, ...instances])].flatMap(([address, name]): readonly DraftRow[] => {
+    const next = address === undefined ? undefined : names.get(address);
+    if (next === undefined || next === name) return [];
+    return [{ ...startHostRow(name, 'node'), property: 'name', before: name, after: next, effect: 'refused', note }];
   });
 }
 

@@ -39,7 +39,11 @@ export function presenceEffect(key: string, records: Records): Verdict | undefin
       isAdded ? fieldEffect(DECKHOUSE_EFFECTS, undefined, field) : fieldEffect(DECKHOUSE_EFFECTS, field),
     );
   // The other fields of a group describe nodes that do not exist yet, or no longer exist.
-  if (kind === 'NodeGroup') return verdicts.find(({ effect }) => effect === CHANGES_NODES);
+  if (kind === 'NodeGroup') {
+    const verdict = verdicts.find(({ effect }) => effect === CHANGES_NODES);
+    const note = `apply does not delete it: run \`kubectl delete nodegroup ${nameOf(key)}\``;
+    return isAdded ? verdict : { effect: 'in place', ...verdict, note };
+  }
   const restarts = RESTARTS.flatMap((restart) => verdicts.filter(({ effect }) => effect === restart));
   return restarts[0] ?? verdicts.find(({ effect, note }) => effect === 'in place' && note !== undefined);
 }

@@ -85,7 +85,7 @@ function waitForNodes(
     prefix === undefined
       ? plan.hosts.flatMap(({ name, role }) => (role === 'master' ? name : []))
       : cloudMasterNames(prefix, context.masters);
-  const hosts = hostsAfterDhctl(plan.hosts, context.firstMaster).filter(
+  const hosts = hostsAfterDhctl(plan.hosts, context).filter(
     (host) => host.bootstrapped !== true && !joinsByScript(plan, host),
   );
   const instances = new Set(staticNodes.map(({ node }) => node.id));

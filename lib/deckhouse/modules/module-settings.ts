@@ -3,10 +3,14 @@ import type { IConstruct } from 'constructs';
 import { Construct } from 'constructs';
 
 import type { AuditPolicy } from '../../audit/policy';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { recordedContents } from '../../changes/lock/contents';
+import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { pathOf } from '../../core/construct-path';
 import { throwIfProblems } from '../../core/errors/diagnostic';
 import { orRollback } from '../../core/errors/rollback';
 import { markManifestReader } from '../../core/output/rendered';
+import { itemsAt } from '../../core/schema/fields-at';
 import { ANYTHING, copyProps, FLAG, OBJECT } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import { addAuditLogReader } from '../audit/audit-log-reader';
@@ -21,6 +25,7 @@ import { targetOf } from '../release';
 import { ModuleConfig } from '../resources/cluster-objects';
 import { renderedObjectOf } from '../rules/engine/object-of-construct';
 import { nodeGroupsOf } from '../rules/engine/rendered-tree';
+import type { TaintedGroup } from '../rules/nodes/node-group-tree';
 import { customTaintKeys } from '../rules/nodes/node-group-tree';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import type { GlobalModuleSettings } from '../settings/global';
@@ -214,6 +219,25 @@ interface Placed {
 // Only these kinds are inspected, to avoid rendering all other objects.
 const HAVE_GROUPS: readonly unknown[] = ['NodeGroup', ...CLOUD_KINDS];
 
+const deployedClusters = new WeakMap<IConstruct, ClusterRecord>();
+
+/** Makes the settings tolerate the taints of a deployed group until it has been deleted, and has left the lock. */
+export function tolerateDeployedGroups(settings: GlobalSettings, deployed: ClusterRecord): void {
+  deployedClusters.set(settings, deployed);
+}
+
+function removedGroups(settings: IConstruct, groups: readonly { readonly name: string }[]): readonly TaintedGroup[] {
+  const deployed = deployedClusters.get(settings);
+  if (deployed === undefined) return [];
+  const kept = new Set(groups.map(({ name }) => name));
+  return Object.keys(deployed.objects)
+    .filter((key) => kindOf(key) === 'NodeGroup' && !kept.has(nameOf(key)))
+    .map((key) => {
+      const taints = itemsAt(recordedContents(deployed, key), 'spec.nodeTemplate.taints') as readonly { key: string }[];
+      return { fields: { spec: { nodeTemplate: { taints } } } };
+    });
+}
+
 function withTaintKeys(settings: Settings, construct: IConstruct, release: DeckhouseRelease): Settings {
   const groups = constructsBeside(construct)
     .filter((c) => HAVE_GROUPS.includes((c as { kind?: unknown }).kind))
@@ -221,7 +245,9 @@ function withTaintKeys(settings: Settings, construct: IConstruct, release: Deckh
     .flatMap(nodeGroupsOf);
   const { modules } = settings as Placed;
   const own = modules?.placement?.customTolerationKeys ?? [];
-  const collected = customTaintKeys(groups, release).filter((key) => !own.includes(key));
+  const collected = customTaintKeys([...groups, ...removedGroups(construct, groups)], release).filter(
+    (key) => !own.includes(key),
+  );
   if (collected.length === 0) return settings;
   const placement = { ...modules?.placement, customTolerationKeys: [...own, ...collected] };
   return { ...settings, modules: { ...modules, placement } };

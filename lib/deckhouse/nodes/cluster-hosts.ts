@@ -8,12 +8,18 @@ import { givenNodeOptions } from '../../topology/node-options';
 
 /**
  * The cluster's hosts, with the first master marked as joined because dhctl sets it up. If the program sets this for
- * any master, the program's values are used instead.
+ * any master, the program's values are used instead. A master with a StaticInstance in the lock keeps it, also when it
+ * becomes the first one of the list.
  */
-export function hostsAfterDhctl(hosts: readonly Host[], firstMaster: Host | undefined): readonly Host[] {
+export function hostsAfterDhctl(hosts: readonly Host[], { firstMaster, deployed }: ClusterContext): readonly Host[] {
   const masters = hosts.filter(({ role }) => role === 'master');
   if (masters.some(({ bootstrapped }) => bootstrapped !== undefined)) return hosts;
-  return hosts.map((host) => (host.name === firstMaster?.name ? { ...host, bootstrapped: true } : host));
+  const hasInstance = ({ name }: Host): boolean => Object.hasOwn(deployed?.objects ?? {}, `StaticInstance/${name}`);
+  const installed =
+    firstMaster !== undefined && hasInstance(firstMaster)
+      ? masters.find((host) => deployed?.hosts[host.name]?.role === 'master' && !hasInstance(host))
+      : firstMaster;
+  return hosts.map((host) => (host.name === installed?.name ? { ...host, bootstrapped: true } : host));
 }
 
 /** The master that dhctl connects to: a node whose address is known. */

@@ -89,18 +89,13 @@ export class ManagedHosts {
     errors.attempt(() => throwIfProblems(this.context.chart, this.validateScript()));
   }
 
-  /** Reports hosts that must not join by script. */
+  /** Only workers can join by script. */
   private validateScript(): readonly Diagnostic[] {
-    const { objects = {} } = this.context.deployed ?? {};
     return this.plan.hosts
-      .filter((host) => joinsByScript(this.plan, host))
-      .flatMap((host) => {
+      .filter((host) => joinsByScript(this.plan, host) && host.role !== 'worker')
+      .map((host) => {
         const at = `${propertyPath('infrastructure.groups', groupOf(host))}.joinBy`;
-        if (host.role !== 'worker')
-          return [problem(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
-        if (!(`StaticInstance/${host.name}` in objects)) return [];
-        const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe the host`;
-        return [problem(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
+        return problem(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' });
       });
   }
 

@@ -24,10 +24,14 @@ import { targetOf } from '../release';
 import { watchTree } from '../rules/run';
 import { validateNewObject } from './new-object';
 import { validateMetadata } from './object-metadata';
+import { withPruneProtection } from './prune-protection';
 
 /** Props that every object of layer 1 has in addition to its own fields. */
 export interface PlatformObjectProps {
-  /** Name, labels and annotations. There is no namespace, because all kinds of Deckhouse are cluster-scoped. */
+  /**
+   * Name, labels and annotations. There is no namespace, because all kinds of Deckhouse are cluster-scoped. Module
+   * settings and the objects of nodes also get annotations against pruning.
+   */
   readonly metadata: ApiObjectMetadata;
   /**
    * The release for which the object is written.
@@ -77,7 +81,8 @@ export abstract class PlatformObject extends ApiObject {
     if (errors.length > 0) raise(joinErrors(errors));
     const chart = chartOf(scope, path);
     const own = { apiVersion: given.apiVersion ?? apiVersionOf(table, target), kind: table.kind };
-    const body = { ...(wrapSecrets(secretSchema(table, given.metadata.name ?? ''), given) as FieldValues), ...own };
+    const fields = { ...given, metadata: withPruneProtection(table.kind, given.metadata) };
+    const body = { ...(wrapSecrets(secretSchema(table, given.metadata.name ?? ''), fields) as FieldValues), ...own };
     super(scope, id, body);
     this.#given = body;
     this.release = target;

@@ -9,6 +9,7 @@ import type { Fields } from '../../core/schema/fields-at';
 import { fieldsAt, omitKeys } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { SecretValue } from '../../core/secrets/secret-value';
+import { withPruneProtection } from '../../deckhouse/resources/prune-protection';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { policyFileOf } from '../../existing/check/audit';
 import type { SourceObject } from '../../existing/source-object';
@@ -109,7 +110,9 @@ function normalizeObject(object: SourceObject, value: Fields): Fields {
   if (object.group === 'kubeadm.k8s.io') return normalConfiguration(value);
   if (object.group === 'audit.k8s.io') return { policy: parsePolicyValue(JSON.stringify(value)) };
   const metadata = Object.fromEntries(
-    Object.entries(fieldsAt(value, 'metadata')).filter(([, one]) => typeof one !== 'object' || unlessEmpty(one ?? {})),
+    Object.entries(withPruneProtection(object.kind, fieldsAt(value, 'metadata'))).filter(
+      ([, one]) => typeof one !== 'object' || unlessEmpty(one ?? {}),
+    ),
   );
   const policy = policyFileOf(object);
   if (policy === undefined) return { ...value, metadata };

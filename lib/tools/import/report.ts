@@ -47,7 +47,9 @@ export const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
   added: 'Added',
   'left out': 'Left out',
 };
-const NOT_COMPARED = 'Objects are written and compared without null fields, status, and metadata that a server sets.\n';
+const NOT_COMPARED =
+  'Objects are written and compared without null fields, status, and metadata that a server sets.\n' +
+  'Module settings and the objects of nodes get annotations against pruning.\n';
 const WIDTH = 116;
 
 /** The full report. Subjects with the same reasons are grouped. */

@@ -1,10 +1,10 @@
-import { readdirSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { Lock } from '../../changes/lock/lock';
+import { readLock } from '../../changes/lock/lock';
 import { contradicts, describeOwner, ownerOf, readOwner } from '../../changes/owner';
-import { KvorumError } from '../../core/errors/error';
+import { lockFiles } from '../../core/project-folders';
 import { formatAge } from '../system/age';
 import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
@@ -78,21 +78,4 @@ export function describeLastOutput({ name, folder }: SynthesizedCluster): string
 /** A cluster's record in a lock. Undefined if there is none, or the lock cannot be read. */
 export function readEntry(file: string, { name, wanted }: SynthesizedCluster): ClusterRecord | undefined {
   return readLock(file)?._moved(name, wanted.moved ?? {}).record;
-}
-
-/** The names of the locks in a folder. */
-export function lockFiles(folder = '.'): readonly string[] {
-  return readdirSync(folder)
-    .filter((name) => name.endsWith('.lock.json'))
-    .sort();
-}
-
-/** Undefined if it cannot be read, because a merge conflict in the lock must not stop a repair. */
-export function readLock(file: string): Lock | undefined {
-  try {
-    return Lock.read(file);
-  } catch (e) {
-    if (KvorumError.isKvorumError(e)) return undefined;
-    throw e;
-  }
 }

@@ -6,6 +6,7 @@ import { refusals } from '../../support/errors';
 import { found } from '../../support/findings';
 import { base64, ENCRYPTED_PEM, openSshKey, PEM } from '../keys';
 import { chartFor, program } from '../objects';
+import { NEVER_PRUNED } from '../../support/manifests';
 
 const KEY = SecretValue.unsafePlainText(PEM);
 
@@ -97,7 +98,7 @@ describe('StaticNode', () => {
     expect(node.resource.toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha2',
       kind: 'StaticInstance',
-      metadata: { name: 'worker-0', labels: { 'node-group': 'worker', rack: 'a' } },
+      metadata: { name: 'worker-0', labels: { 'node-group': 'worker', rack: 'a' }, annotations: NEVER_PRUNED },
       spec: {
         address: '10.0.0.20',
         credentialsRef: { apiVersion: 'deckhouse.io/v1alpha2', kind: 'SSHCredentials', name: 'ssh' },
@@ -124,7 +125,7 @@ describe('StaticNode', () => {
     const chart = chartFor('1.74');
     expect(new StaticNode(chart, 'node', props(chart)).resource.metadata.toJson()).toEqual({
       name: 'node',
-      annotations: { 'static.node.deckhouse.io/skip-bootstrap-phase': '' },
+      annotations: { ...NEVER_PRUNED, 'static.node.deckhouse.io/skip-bootstrap-phase': '' },
     });
     const older = chartFor('1.73');
     expect(refusals(() => new StaticNode(older, 'node', props(older)))).toEqual(['KV1207 adopt']);

@@ -4,6 +4,7 @@ import { DeckhouseRelease, ModuleConfig } from '../../../lib/deckhouse';
 import { chartFor } from '../objects';
 import { errorsOf, refusals } from '../../support/errors';
 import { found } from '../../support/findings';
+import { NEVER_PRUNED } from '../../support/manifests';
 
 const make = (name: string, spec: unknown, release = '1.76'): ModuleConfig =>
   new ModuleConfig(chartFor(release), 'mc', { metadata: { name }, spec: spec as never });
@@ -40,7 +41,7 @@ describe('ModuleConfig', () => {
     expect(make(name, spec, release).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1alpha1',
       kind: 'ModuleConfig',
-      metadata: { name },
+      metadata: { name, annotations: NEVER_PRUNED },
       spec,
     });
   });

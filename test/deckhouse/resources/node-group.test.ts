@@ -8,6 +8,7 @@ import type { NodeGroupSpec } from '../../../lib/deckhouse/kinds/node-group-spec
 import { group, program } from '../objects';
 import { errorsOf, refusals } from '../../support/errors';
 import { found } from '../../support/findings';
+import { NEVER_PRUNED } from '../../support/manifests';
 
 const FULL: NodeGroupSpec = {
   nodeType: 'CloudEphemeral',
@@ -69,7 +70,7 @@ describe('the object', () => {
     expect(makeSpec(FULL).toJson()).toEqual({
       apiVersion: 'deckhouse.io/v1',
       kind: 'NodeGroup',
-      metadata: { name: 'g' },
+      metadata: { name: 'g', annotations: NEVER_PRUNED },
       spec: FULL,
     });
   });
@@ -118,7 +119,7 @@ describe('the object', () => {
       spec: STATIC,
       release: DeckhouseRelease.V1_76,
     });
-    expect(g.toJson().metadata).toEqual({ name: 'g', labels: { a: 'b', team: 'a' } });
+    expect(g.toJson().metadata).toEqual({ name: 'g', labels: { a: 'b', team: 'a' }, annotations: NEVER_PRUNED });
     expect(found(chart.node.root)).toEqual([]);
   });
 

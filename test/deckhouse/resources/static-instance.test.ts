@@ -3,6 +3,7 @@ import { ApiObject } from 'cdk8s';
 import { StaticInstance } from '../../../lib/deckhouse';
 import { chartFor } from '../objects';
 import { refusals } from '../../support/errors';
+import { NEVER_PRUNED } from '../../support/manifests';
 
 const SPEC = { address: '10.0.0.10', credentialsRef: { kind: 'SSHCredentials', name: 'ssh' } } as const;
 
@@ -23,7 +24,7 @@ describe('StaticInstance', () => {
     expect(make({}, release).toJson()).toEqual({
       apiVersion,
       kind: 'StaticInstance',
-      metadata: { name: 'node' },
+      metadata: { name: 'node', annotations: NEVER_PRUNED },
       spec: SPEC,
     });
   });

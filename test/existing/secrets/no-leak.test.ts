@@ -14,6 +14,7 @@ import { adopted, changed } from '../../cluster/changed-programs';
 import type { Program } from '../../cluster/changed-programs';
 import { onHosts } from '../../cluster/deployed-programs';
 import { freshFolder, textsBelow } from '../../support/folders';
+import { asWritten } from '../../support/manifests';
 import { cases, randomNumbers } from '../../support/seed';
 import { silentStderr } from '../../support/stderr';
 import { MASTER_NODES, PLATFORM, put, stream } from '../samples';
@@ -88,7 +89,8 @@ describe.each(Array.from({ length: cases(12) }, (_, i) => i + 1))('round %d', ()
     const output = Object.entries(synthesize(join(folder(), 'prod'), Object.fromEntries(variables)));
     const documents = output.flatMap(([path, content]) => (path.endsWith('.yaml') ? loadAll(content) : []));
     for (const { name, object, file, written } of secrets) {
-      if (file === undefined) expect(documents.find((one: any) => one?.metadata?.name === name)).toEqual(object);
+      if (file === undefined)
+        expect(documents.find((one: any) => one?.metadata?.name === name)).toEqual(asWritten(object));
       else expect(output.find(([path]) => path.includes(name))?.[1]).toContain(` ${written}\n`);
     }
   });

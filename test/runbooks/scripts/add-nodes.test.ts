@@ -51,7 +51,9 @@ test('joining by script is not allowed for masters, or for hosts that it would w
   expect(refusals(() => program({ master: { joinBy: 'script' } })(ClusterApp.forTesting()))).toContain(
     'KV2004 infrastructure.groups.master.joinBy',
   );
-  expect(changed(program(), adopted(program({}), folder())).text).toContain('edge-1 would lose its StaticInstance');
+  expect(changed(program(), adopted(program({}), folder())).text).toMatch(
+    /node edge-1 .*\n.*Deckhouse wipes a machine/,
+  );
 });
 
 describe('the runbook', () => {

@@ -1,9 +1,8 @@
 import type { DeckhouseRelease } from '../../release';
 import { clusterConfiguration, nodePrefixOf, yandexConfiguration } from '../cluster-documents';
 import { formatNames } from '../engine/listed';
-import type { RenderedObject } from '../engine/rendered-object';
 import { propertyAt } from '../engine/rendered-object';
-import type { NodeGroupFields, RenderedTree } from '../engine/rendered-tree';
+import type { RenderedTree } from '../engine/rendered-tree';
 import type { Place } from '../engine/rule';
 import { treeRule } from '../engine/rule';
 import { allZones } from '../yandex/zones';
@@ -147,11 +146,15 @@ const TOLERATED = new Set([
 ]);
 const ARBITER = 'node.deckhouse.io/etcd-arbiter';
 
+/** A node group, as far as its taints are concerned. */
+export interface TaintedGroup {
+  readonly fields: {
+    readonly spec: { readonly nodeTemplate?: { readonly taints?: readonly { readonly key: string }[] } };
+  };
+}
+
 /** Taint keys of the groups that Deckhouse's own Pods do not tolerate by default, sorted. */
-export function customTaintKeys(
-  groups: readonly Pick<RenderedObject<NodeGroupFields>, 'fields'>[],
-  release: DeckhouseRelease,
-): readonly string[] {
+export function customTaintKeys(groups: readonly TaintedGroup[], release: DeckhouseRelease): readonly string[] {
   const keys = groups.flatMap(({ fields }) =>
     (fields.spec.nodeTemplate?.taints ?? [])
       .map(({ key }) => key)
