@@ -6,7 +6,7 @@ const MODULES = {
   topology: ['core'],
   yaml: [],
   systemd: [],
-  app: [],
+  app: ['yaml'],
   audit: ['yaml'],
   etcd: ['systemd'],
   machine: ['systemd', 'yaml'],

@@ -13,7 +13,8 @@ import { SopsEncryption } from './sops-encryption';
 /** Props of `ClusterApp`: the props of cdk8s.App, and the folders of the other output. */
 export interface ClusterAppProps extends AppProps {
   /**
-   * Folder for the manifests. With `cdk8s synth`, also set `output` in `cdk8s.yaml`.
+   * Folder for the manifests. With `cdk8s synth`, it must be in the `output` of `cdk8s.yaml`. cdk8s empties that folder, so
+   * journals and Terraform state must be outside it (KV1515).
    *
    * @default - the environment variable CDK8S_OUTDIR; otherwise `dist`
    */

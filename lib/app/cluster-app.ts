@@ -5,13 +5,16 @@ import { App } from 'cdk8s';
 
 import type { Finding } from '../core';
 import { formatWarning, joinErrors, KvorumError, raise } from '../core';
+import { isEmergency } from '../core/errors/emergency';
 import { printWarning } from '../core/errors/warn';
 import { serializeStream } from '../core/output/yaml';
 import { paintFinding, styleOf } from '../core/terminal/style';
 import type { ClusterAppProps } from './app-props';
 import { validateAppProps } from './app-props';
 import { APP } from './codes';
+import { emergencyFiles, withoutTolerated } from './emergency-output';
 import { sortErrors } from './error-order';
+import { KeptFiles } from './kept-files';
 import { rememberSynth } from './last-synth';
 import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT, PLAN_WITHOUT_LOCK } from './planned-app';
 import { listObjectConstructs, plannedObjects, reportPlan } from './planned-synth';
@@ -75,6 +78,7 @@ export class ClusterApp extends App {
   readonly #resolver: ValueResolver;
   readonly #host: TerraformHost;
   readonly #encryption: SopsEncryption | undefined;
+  #keptFiles: KeptFiles | undefined;
   #isTesting = false;
   #isSilent = false;
   #isSynthesizing = false;
@@ -125,13 +129,21 @@ export class ClusterApp extends App {
       placeErrors.length > 0 ? [] : settleKilledRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
     const earlier = cut.map((message): Finding => ({ type: APP.cutOff, scope: this, details: { message } }));
-    const { files, charts, errors, findings } = this.synthesize(earlier);
+    const { files: rendered, charts, states, errors, findings } = this.synthesize(earlier);
+    const files = isEmergency() ? emergencyFiles(rendered) : rendered;
+    const kept = this.keptFiles;
     const secrets = this.#isTesting ? placeholders : resolveSecrets(files);
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
     const outputs = outputsOf(places, caller, hasStacks);
     // Files can be rendered only if there is no error.
     const keys = findExampleKeys(this, this.#isTesting || errors.length > 0 ? [] : files);
-    const all = [...errors, ...keys, ...secrets.errors, ...placeErrors];
+    const all = withoutTolerated([
+      ...errors,
+      ...keys,
+      ...secrets.errors,
+      ...placeErrors,
+      ...(kept?.validate(states) ?? []),
+    ]);
     const ofSecrets = this.#isTesting || all.length > 0 ? [] : findSecretWarnings(files, secrets.reveal);
     const warnings = [...findings.warnings, ...ofSecrets];
     const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
@@ -147,12 +159,13 @@ export class ClusterApp extends App {
           ),
         ),
     });
+    if (caller !== 'cdktf') kept?.move(states);
     if (asked !== undefined && !this.#isTesting)
       reportPlan(asked, this, files, [], { constructs: listObjectConstructs(charts) });
     if (this.#isSilent) return;
     printSynthSummary(this, written, warnings.length);
     if (!this.#isTesting && asked === undefined) printAdoptionHint(this, written);
-    rememberSynth(places.files);
+    if (!isEmergency()) rememberSynth(places.files);
   }
 
   private encrypted(files: readonly PendingFile[], reveal: Reveal): readonly PendingFile[] {
@@ -165,8 +178,8 @@ export class ClusterApp extends App {
 
   /** Writes the plan for the command, instead of the output. */
   private plan(folder: string): void {
-    const { files, charts, steps, errors, findings } = this.synthesize();
-    const all = [...errors, ...validatePlace(this.places)];
+    const { files, charts, steps, states, errors, findings } = this.synthesize();
+    const all = [...errors, ...validatePlace(this.places), ...(this.keptFiles?.validate(states) ?? [])];
     const objects = setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts);
     reportPlan(folder, this, files, all, { steps, objects });
     if (all.length > 0) raise(joinErrors(sortErrors(all)));
@@ -200,6 +213,20 @@ export class ClusterApp extends App {
    */
   public get _readsSecrets(): boolean {
     return !this.#isTesting && !isOnlyPlanned();
+  }
+
+  /**
+   * The folder from which the synth will move the journals of runs, if there is one.
+   *
+   * @internal
+   */
+  public get _formerKvorumOutdir(): string | undefined {
+    return this.keptFiles?.formerOutput;
+  }
+
+  /** Tests and previews have no state. */
+  private get keptFiles(): KeptFiles | undefined {
+    return this.#isTesting ? undefined : (this.#keptFiles ??= new KeptFiles(this, this.places));
   }
 
   private checked(): Synthesis {

@@ -57,6 +57,16 @@ export const APP = {
     fix: 'give one of the two another path',
     source: 'kvorum',
   }),
+  emptiedFolder: defineFinding('app', {
+    code: 'KV1515',
+    level: 'error',
+    title: '`cdk8s synth` would delete the Terraform state or the journals',
+    explanation:
+      'cdk8s empties the `output` folder of cdk8s.yaml before it runs the program. Without its state, Terraform would ' +
+      'create the cluster again. Without its journal, an interrupted runbook cannot be continued or accepted.',
+    fix: 'set `kvorumOutdir` and `terraformOutdir` to folders outside that one',
+    source: 'cdk8s-cli',
+  }),
   lateConstruct: defineFinding('app', {
     code: 'KV1507',
     level: 'error',
@@ -78,8 +88,9 @@ export const APP = {
   tokenInManifest: defineFinding('app', {
     code: 'KV1510',
     level: 'error',
-    title: 'a manifest holds a value that only Terraform knows',
-    explanation: 'The value exists after `terraform apply`; the manifest is written before.',
+    title: 'a manifest or another file holds a value that only Terraform knows',
+    explanation:
+      'The value exists after `terraform apply`; the file is written before, and Terraform does not fill it in.',
     fix:
       'give the value itself (a fixed address, a name), or write it to a Terraform output and read it in a ' +
       'later synth',

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, isAbsolute, join } from 'node:path';
 
+import type { ClusterApp } from '../app/cluster-app';
 import { openRuns, runbookFiles } from '../changes/journal';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { contradicts, OWNER_EXTENSION, ownerOf, readOwner, serializeOwner } from '../changes/owner';
@@ -21,9 +22,11 @@ export class EarlierRuns {
   private readonly folder: string | undefined;
 
   public constructor({ chart, folder }: Pick<ClusterContext, 'chart' | 'folder'>) {
-    const { kvorumOutdir } = chart.node.root as { readonly kvorumOutdir?: unknown };
-    this.folder = typeof kvorumOutdir === 'string' ? join(kvorumOutdir, folder) : undefined;
-    const output = typeof kvorumOutdir === 'string' ? kvorumOutdir : 'kvorum.out';
+    const { kvorumOutdir, _formerKvorumOutdir: former } = chart.node.root as Partial<ClusterApp>;
+    const isMoving = former !== undefined && runbookFiles(join(former, folder)).some(isJournal);
+    const source = isMoving ? former : kvorumOutdir;
+    this.folder = source && join(source, folder);
+    const output = kvorumOutdir ?? 'kvorum.out';
     this.shownFolder = join(isAbsolute(output) ? basename(output) : output, folder, 'runbooks');
     this.open = this.folder === undefined ? [] : openRuns(this.folder);
   }
@@ -51,11 +54,15 @@ export class EarlierRuns {
 
   /** The plan on disk, if a runbook was started with it. */
   public get plan(): WrittenPlan | undefined {
-    const path = this.files().some((name) => name.endsWith('.journal')) && join(this.folder!, 'plan.json');
+    const path = this.files().some(isJournal) && join(this.folder!, 'plan.json');
     return path !== false && existsSync(path) ? planOf(readFileSync(path, 'utf8')) : undefined;
   }
 
   private files(): readonly string[] {
     return this.folder === undefined ? [] : runbookFiles(this.folder);
   }
+}
+
+function isJournal(name: string): boolean {
+  return name.endsWith('.journal');
 }

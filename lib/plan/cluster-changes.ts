@@ -3,12 +3,14 @@ import { describeChange, runbooksIn } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { kindOf } from '../changes/lock/object-keys';
 import { isSame } from '../changes/lock/lock-text';
 import type { Row } from '../changes/target';
 import { toChange } from '../changes/target';
 import type { WrittenPlan } from '../changes/written-plan';
 import { PLAN_VERSION } from '../changes/written-plan';
 import { digestOfCluster } from '../changes/lock/revision';
+import { isEmergency } from '../core/errors/emergency';
 import { quoteBashWord } from '../core/output/bash-word';
 import type { ManifestRevision } from '../core/output/written-manifests';
 import type { Plan } from '../runbooks/plan';
@@ -54,7 +56,12 @@ export class ClusterChanges {
    * @param folder The runbook folder, for the warnings.
    */
   public findings(folder = `kvorum.out/${this.name}/runbooks`): readonly ChangeFinding[] {
-    const refused = this.changes.filter(({ effect }) => effect === 'refused');
+    // Only manifests deliver changes of Deckhouse's nodes, and an emergency run writes none.
+    const isTolerated = ({ target }: Row): boolean =>
+      isEmergency() &&
+      this.deployed.platform === 'Deckhouse' &&
+      (target.type === 'host' || kindOf(target.name) === 'NodeGroup');
+    const refused = this.rows.filter((row) => row.effect === 'refused' && !isTolerated(row));
     return [
       ...refused.map((change) => {
         const { subject, property, after, note } = change;

@@ -5,6 +5,7 @@ import type { MachineSetup } from '../machine/config/machine-os';
 import { CORDON_FUNCTIONS } from '../runbooks/cordons';
 import { SSH_FUNCTIONS } from '../runbooks/script/ssh';
 import { GROW_ETCD_DISK } from '../runbooks/steps/etcd-disk';
+import { STACK_DIGEST_FILE, STACK_LIST_FILE } from '../topology/stack-list';
 import type { ClusterStack } from './cluster-stacks';
 import source from './scripts/apply.sh';
 import destroy from './scripts/destroy.sh';
@@ -81,6 +82,8 @@ export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster
     user_resources: quoteBashWord(ofUser.join('\n')),
     protected_resources: quoteBashWord(protectedOnes.join('\n')),
     cluster: quoteBashWord(name),
+    stack_list: STACK_LIST_FILE,
+    stack_digest: STACK_DIGEST_FILE,
     cloud_folder: quoteBashWord(cloud.folderId ?? ''),
     named_types: cloud.namedTypes.join('|'),
     rule: cloud.ruleType,

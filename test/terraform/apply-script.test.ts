@@ -54,6 +54,8 @@ describe('apply.sh', () => {
     for (const stack of ['master-1', 'master-2']) putStack(stack, machineOf(stack));
     for (const [name, text] of Object.entries({ ...STUBS, ca: '' })) writeFileSync(at(name), text, { mode: 0o755 });
     put('apply.sh', renderScript([1, 2].map(masterStack)));
+    put('stacks.txt', '# .\nmaster-1 new\n');
+    put('master-1/kvorum-digest.txt', 'new\n');
   });
   afterEach(async () => {
     for (const stack of ['master-1', 'master-2']) rmSync(at(`${stack}/hangs`), { force: true });
@@ -99,6 +101,27 @@ describe('apply.sh', () => {
       said: 'apply.sh: the API server of master-1 is not ready',
     });
     expect(existsSync(at('master-1/plans'))).toBe(false);
+  });
+
+  it.each([[[]], [['--plan']], [['--open-access']]])('with %j, rejects a stack of another synth', async (words) => {
+    put('master-1/kvorum-digest.txt', 'old\n');
+    expect(await apply(words)).toEqual({
+      code: 1,
+      said: expect.stringMatching(/differ from the program.*: master-1\./),
+    });
+    expect(existsSync(at('master-1/plans'))).toBe(false);
+    expect(await apply(['--is-ready', 'master-1'])).toMatchObject({ code: 0 });
+  });
+
+  it('does not create a running cluster again if its state is lost', async () => {
+    putStack('master-1');
+    mkdirSync(at('runbooks'));
+    put('runbooks/identity.txt', 'identity 1a2b\n');
+    expect(await apply()).toEqual({ code: 1, said: expect.stringContaining('the state of master-1 is empty') });
+    expect(isApplied()).toBe(false);
+    rmSync(at('runbooks/identity.txt'));
+    await apply();
+    expect(isApplied()).toBe(true);
   });
 
   it('waits for a master whose stack this computer has not seen yet', async () => {

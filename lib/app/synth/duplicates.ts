@@ -44,7 +44,7 @@ function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Fi
   const given = clusters.map(constructLabel).join(', ');
   const message = `the app holds ${clusters.length} clusters, and their manifests are in one folder, so one kubectl apply would mix them`;
   const fix =
-    "give each its own app, new ClusterApp({ outdir: 'out/NAME/dist' }), and cdk8s.yaml the line `output: out`; " +
+    "give each its own app, new ClusterApp({ outdir: 'dist/NAME', kvorumOutdir: 'out/NAME/kvorum.out', terraformOutdir: 'out/NAME/cdktf.out' }); " +
     'or acknowledge this';
   return { type: APP.clustersTogether, scope: root, details: { message, given, fix } };
 }

@@ -24,8 +24,10 @@ import { planPhases } from './phases';
 import type { RenderedDocument } from './render';
 import { Renderer } from './render';
 import { applyRevision } from './revised-chart';
+import { stackDigestFiles } from './stack-digests';
 import type { StepPhase } from './step-phases';
 import { stepPhases } from './step-phases';
+import type { LocalState } from './terraform';
 import { renderStacks } from './terraform';
 import type { TerraformHost } from './terraform-host';
 import { validatePlainSecrets } from './validate-plain-secrets';
@@ -54,6 +56,7 @@ export interface Synthesis {
   /** The charts with their documents, in the order in which they are applied. */
   readonly charts: readonly RenderedChart[];
   readonly steps: readonly StepPhase[];
+  readonly states: readonly LocalState[];
   readonly findings: FindingSet;
   /** All errors, including those among the findings. */
   readonly errors: readonly KvorumError[];
@@ -94,6 +97,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
       ...files.pending,
       ...revisions.flatMap((revision) => revision.files),
     ];
+    pending.push(...stackDigestFiles(tree.stacks(), pending, options.places));
     if (options.recordConstructMetadata) pending.push(constructMetadata(charts));
     const plain = validatePlainSecrets(made, layout, options.asksBeforeMoves);
     const duplicates = findDuplicateObjects(app, [...documents.values()]);
@@ -118,7 +122,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
     for (const error of checkLateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));
-    return { files: pending, charts, steps, findings, errors: named };
+    return { files: pending, charts, steps, states: stacks.states ?? [], findings, errors: named };
   });
 }
 

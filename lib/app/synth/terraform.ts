@@ -21,6 +21,14 @@ export interface RenderedStacks {
   readonly errors: readonly KvorumError[];
   /** Warnings; they can be acknowledged. */
   readonly findings: readonly Finding[];
+  readonly states?: readonly LocalState[];
+}
+
+/** The state file of a stack with a local backend. */
+export interface LocalState {
+  readonly stack: string;
+  /** Absolute, or relative to the stack's folder. */
+  readonly path: string;
 }
 
 /** The parts of cdktf that are needed. */
@@ -67,6 +75,7 @@ export function renderStacks(
 class StackRun {
   private readonly errors: KvorumError[] = [];
   private readonly findings: Finding[] = [];
+  private readonly states: LocalState[] = [];
   private readonly failed = new Set<Stack>();
 
   public constructor(
@@ -93,7 +102,7 @@ class StackRun {
       const message = `a secret was converted to a string and is in ${file.path}`;
       this.errors.push(new KvorumError(APP.secretInTerraform, file.sources[0], { message }));
     }
-    return { pending, errors: this.errors, findings: this.findings };
+    return { pending, errors: this.errors, findings: this.findings, states: this.states };
   }
 
   private prepare(stack: Stack): void {
@@ -105,15 +114,18 @@ class StackRun {
       return;
     }
     const backend = stack.node.findAll().find((c) => BACKEND in c) as Backend | undefined;
+    const defaultPath = `../../../terraform.${stack.node.id}.tfstate`;
+    const path = backend === undefined ? defaultPath : backend.name === 'local' ? backend.props?.path : undefined;
+    if (path !== undefined) this.states.push({ stack: stack.node.id, path });
     if (backend === undefined) {
       // cdktf would add a backend with the absolute path of the working folder, so the output would differ between
       // machines. This relative path leads to the same place, the parent of cdktf.out. The state must not be inside
       // cdktf.out, where a clean-up would delete it as output.
-      new this.cdktf.LocalBackend(stack, { path: `../../../terraform.${stack.node.id}.tfstate` });
-    } else if (backend.name === 'local' && isAbsolute(backend.props?.path ?? '')) {
+      new this.cdktf.LocalBackend(stack, { path: defaultPath });
+    } else if (isAbsolute(path ?? '')) {
       const message =
         'the path of the local backend is absolute, and is written to cdk.tf.json, which then differs between machines';
-      const fix = `give a path relative to the stack's folder, for example ../../../terraform.${stack.node.id}.tfstate`;
+      const fix = `give a path relative to the stack's folder, for example ${defaultPath}`;
       this.findings.push({ type: APP.absoluteStatePath, scope: stack, details: { message, fix } });
     }
   }

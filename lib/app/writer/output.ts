@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { KvorumError } from '../../core';
+import { isEmergency } from '../../core/errors/emergency';
 import { APP } from '../codes';
 import type { PendingFile, Reveal } from '../synth/pending-file';
 import type { OutputFolder } from '../synth/rendered-file';
@@ -49,6 +50,7 @@ export function writersOf(
 ): Writer[] {
   const content = (folder: OutputFolder): FolderContent => ({
     name: places[folder],
+    isKept: folder === 'manifests' && isEmergency(),
     files: pending
       .filter((d) => d.folder === folder)
       .map((d) => ({

@@ -2,6 +2,7 @@ import type { KvorumError } from '../../core';
 import { joinErrors, raise } from '../../core';
 import { printWarning } from '../../core/errors/warn';
 import { APP } from '../codes';
+import { withoutTolerated } from '../emergency-output';
 import { sortErrors } from '../error-order';
 import type { Output } from './ended-runs';
 import { rootsOf, settle } from './ended-runs';
@@ -76,5 +77,6 @@ function problemsOf(writers: readonly Writer[]): KvorumError[] {
 }
 
 function throwIfErrors(errors: readonly KvorumError[]): void {
-  if (errors.length > 0) raise(joinErrors(sortErrors(errors)));
+  const fatal = withoutTolerated(errors);
+  if (fatal.length > 0) raise(joinErrors(sortErrors(fatal)));
 }

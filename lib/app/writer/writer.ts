@@ -23,6 +23,8 @@ import { LIST_NAME, SECRET_LIST_NAME, WrittenList } from './written-list';
 export interface FolderContent {
   readonly name: string;
   readonly files: readonly FileToWrite[];
+  /** Whether the folder stays as it is. */
+  readonly isKept?: boolean;
 }
 
 /** A warning about the folders. */
@@ -109,7 +111,9 @@ export class Writer {
   ) {
     this.home = resolve(shownHome);
     this.list = new WrittenList(this.home, this.keyOf(contents[0].name));
-    this.folders = contents.map(({ name, files }) => new OutputFolder(name, files, this.list.before(this.keyOf(name))));
+    this.folders = contents
+      .filter(({ isKept }) => isKept !== true)
+      .map(({ name, files }) => new OutputFolder(name, files, this.list.before(this.keyOf(name))));
   }
 
   /** The absolute paths of all files that earlier runs of any app wrote. */

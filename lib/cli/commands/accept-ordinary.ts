@@ -1,4 +1,4 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 
 import { describeChange } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
@@ -17,6 +17,7 @@ import {
 import { isProgramOfLock, updateOf } from '../../tools/project/library-updates';
 import { programOf } from '../../tools/project/output-places';
 import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
+import { rejectOutdatedStacks } from '../../tools/accept/outdated-stacks';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
@@ -48,6 +49,7 @@ export function acceptOrdinary(
   const program = programOf(values);
   if (program === undefined) {
     const clusters = synthesizedClusters({ output: outputPath(values) }, positionals);
+    for (const { name, folder } of clusters) rejectOutdatedStacks(name, folder);
     return acceptIn(
       [{ path: lockPath(values), clusters, isOfLock: true }],
       digestOfProgram(outputPath(values)),
@@ -73,6 +75,9 @@ export function acceptOrdinary(
       positionals,
     );
     const isAsked = ({ name }: SynthesizedCluster): boolean => positionals.length === 0 || positionals.includes(name);
+    for (const { places, clusters } of planned) {
+      for (const { name } of clusters.filter(isAsked)) rejectOutdatedStacks(name, join(places.output, name));
+    }
     return acceptIn(
       locked.map((one) => ({ ...one, clusters: one.clusters.filter(isAsked) })),
       digestOfProgram(),

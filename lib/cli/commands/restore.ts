@@ -2,7 +2,7 @@ import { accessSync, constants, statSync } from 'node:fs';
 
 import { downgradeConsent } from '../../tools/accept/newer-release';
 import { ApplyRun, NO_CHOICES } from '../../tools/apply/apply-run';
-import { synthesizeCluster } from '../../tools/apply/cluster-output';
+import { synthesizeInEmergency } from '../../tools/apply/cluster-output';
 import { reportStatus } from '../../tools/apply/health';
 import { rejectNewerCluster } from '../../tools/apply/review/newer-cluster';
 import { runTasks } from '../../tools/apply/tasks/run-tasks';
@@ -37,7 +37,7 @@ export async function restore({ positionals, values }: Args<'restore'>, out: Tex
   if (snapshot !== undefined && !isReadableFile(snapshot))
     throw new CommandError(`the snapshot ${snapshot} is not a file that can be read`);
   const program = requireProgram(values.app);
-  const synthesize = (): ReturnType<typeof synthesizeCluster> => synthesizeCluster(program, seconds, name, err);
+  const synthesize = (): ReturnType<typeof synthesizeInEmergency> => synthesizeInEmergency(program, seconds, name, err);
   if (values['accept-host-keys'] === true) process.env[ACCEPT_HOST_KEYS] = '1';
 
   const invocation = invocationOf(['restore', ...positionals], values, name);

@@ -1,3 +1,5 @@
+import { isTolerated } from './emergency';
+
 /**
  * The severity of a finding.
  * - `error`: nothing is written.
@@ -101,7 +103,9 @@ export function defineFinding(module: string, type: FindingType): FindingType {
     throw new Error(`the code ${type.code} is defined twice`);
   }
   // A program must not change whether a code can be acknowledged.
-  const frozen = Object.freeze(Object.defineProperty(type, DEFINED, { value: true }));
+  const frozen = isTolerated(type)
+    ? asWarning(type)
+    : Object.freeze(Object.defineProperty(type, DEFINED, { value: true }));
   kinds.set(type.code, frozen);
   return frozen;
 }

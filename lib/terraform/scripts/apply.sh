@@ -151,6 +151,8 @@ if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no 
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 select_stacks
+# The other modes change no resource, or destroy whatever the state has.
+if [[ $mode =~ ^(apply|plan|check|open-access)$ ]]; then require_current_stacks; fi
 read_logins "$here"
 # shellcheck disable=SC2034 # routes.sh reads it
 may_refresh_machines=''

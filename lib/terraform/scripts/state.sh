@@ -34,6 +34,26 @@ prepare_stack() {
   with_progress "$tf init" init_stack "$id" >&2 || fail "$id cannot be initialized"
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   require_own_state
+  require_kept_state
+}
+
+# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
+# network, and the lock has an identity once the cluster has run.
+require_kept_state() {
+  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
+  fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
+    "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
+}
+
+# require_current_stacks: `cdk8s synth` writes this script but not the stacks, and `cdktf synth` only the stacks.
+require_current_stacks() {
+  local id digest outdated=''
+  [ -r "$here/@stack_list@" ] || fail "$here/@stack_list@ is missing: synthesize the program"
+  while read -r id digest; do
+    [[ $id = '#' || $(cat "$folder/$id/@stack_digest@" 2> /dev/null) = "$digest" ]] || outdated+=" $id"
+  done < "$here/@stack_list@"
+  [ -z "$outdated" ] || fail "these stacks in $folder differ from the program that wrote this script:$outdated." \
+    'Run the program without cdk8s or cdktf, so that it writes both'
 }
 
 # require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match

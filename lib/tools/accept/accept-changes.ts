@@ -6,6 +6,7 @@ import { describeChange, describeRunbookConflict, runbooksIn } from '../../chang
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import { withUnknown } from '../../changes/lock/unknown-parts';
+import { EMERGENCY_FILE } from '../../core/errors/emergency';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
@@ -14,6 +15,7 @@ import { CommandError, UsageError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
+import { rejectOutdatedStacks } from './outdated-stacks';
 import { withRunningState } from './running-state';
 
 /** The options of `kvorum accept` that determine what is recorded in the lock. */
@@ -70,6 +72,11 @@ export function acceptChanges(
       `there is no ${lockPath(values)}: run \`kvorum accept --adopt\` to create it from the running clusters`,
     );
   }
+  if (existsSync(join(outputPath(values), EMERGENCY_FILE))) {
+    throw new CommandError(
+      `${outputPath(values)} was written for an emergency: fix the program's errors, and run it again`,
+    );
+  }
   const clusters = synthesizedClusters(values, names);
   const { context } = values;
   if (context !== undefined && clusters.length > 1) {
@@ -110,6 +117,7 @@ export function acceptChanges(
         adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out),
       );
     }
+    rejectOutdatedStacks(name, folder);
     // Accepting nothing must not erase how the last change was made.
     const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
     const accepted = acceptanceOf(change, folder, values, journals) ?? last;

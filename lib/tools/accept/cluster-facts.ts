@@ -3,7 +3,7 @@ import { splitFieldKey } from '../../changes/lock/object-keys';
 import { YamlError } from '../../yaml/error';
 import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
-import { readYamlString } from '../system/yaml-text';
+import { readYamlString } from '../../yaml/read-string';
 
 /** A value that only the cluster can confirm. It was chosen when the cluster was created, and cannot change. */
 export interface ClusterFact {

@@ -14,7 +14,7 @@ import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { clustersBelow, selectClusters } from '../project/deployed-clusters';
 import type { Program } from '../project/program';
 import type { AppPlan } from '../project/run-program';
-import { planProgram } from '../project/run-program';
+import { EMERGENCY_NOTE, planProgram } from '../project/run-program';
 import { CommandError, UsageError } from '../system/errors';
 import type { ClusterObject } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
@@ -67,11 +67,32 @@ export function synthesizeCluster(
   seconds: number,
   name: string | undefined,
   err: TextSink,
+  isEmergency = false,
 ): Promise<ClusterOutput> {
-  return planProgram(program, { folder: '.', seconds, writesOutput: true }, err, (apps) => {
+  return planProgram(program, { folder: '.', seconds, writesOutput: true, isEmergency }, err, (apps) => {
     const cluster = selectOneCluster(apps, name);
     return readOutput(cluster, cluster.app);
   });
+}
+
+/** Like `synthesizeCluster`, but errors that do not concern the scripts do not stop it. */
+export async function synthesizeInEmergency(
+  program: Program,
+  seconds: number,
+  name: string | undefined,
+  err: TextSink,
+): Promise<ClusterOutput> {
+  try {
+    return await synthesizeCluster(program, seconds, name, err);
+  } catch (e) {
+    // The first run has shown the errors.
+    const output = await synthesizeCluster(program, seconds, name, { write: () => undefined }, true).catch(
+      () => undefined,
+    );
+    if (output === undefined) throw e;
+    err.write(EMERGENCY_NOTE);
+    return output;
+  }
 }
 
 /**

@@ -12,6 +12,7 @@ import type { ClusterFiles, SynthesizedCluster } from './deployed-clusters';
 import {
   clustersBelow,
   lockPath,
+  MissingOutput,
   outputPath,
   readPlan,
   selectClusters,
@@ -25,7 +26,7 @@ import { plannedOutputs } from './planned-output';
 import type { Program } from './program';
 import { findProjectFolder } from './project-folder';
 import type { AppPlan, ProgramOptions } from './run-program';
-import { planProgram } from './run-program';
+import { EMERGENCY_NOTE, planProgram } from './run-program';
 
 /**
  * Finds the output that matches the program and the lock, and synthesizes it if necessary. If that is impossible, it
@@ -60,6 +61,7 @@ interface ProgramPlan {
   readonly clusters: readonly PlannedOutput[];
 }
 
+const ERROR_CODE = /(?<!warning )\bKV\d{4}\b/;
 const CANNOT_RUN = 'The program cannot run here (`kvorum plan` shows why).';
 
 /** The search in the project's folder. */
@@ -78,9 +80,26 @@ class OutputSearch {
     try {
       return typeof plan === 'object' ? await this.withProgram(plan) : this.withoutProgram(plan);
     } catch (e) {
-      this.err.write(this.messages);
+      const { messages } = this;
+      const outputs =
+        e instanceof MissingOutput && ERROR_CODE.test(messages) ? await this.writeForEmergency() : undefined;
+      if (outputs !== undefined) return outputs;
+      this.err.write(messages);
       throw e;
     }
+  }
+
+  /** Without an earlier output, as in a new checkout, only the program can write the scripts. Undefined if it fails again. */
+  private async writeForEmergency(): Promise<readonly UsableOutput[] | undefined> {
+    const read = (apps: readonly AppPlan[]): readonly UsableOutput[] | undefined => {
+      if (apps.some(({ errors }) => errors.length > 0)) return undefined;
+      return selectClusters(apps.flatMap(plannedOutputs), this.names).map((cluster) => checkOutput(cluster, cluster));
+    };
+    const outputs = await this.run(programOf(this.files)!, { writesOutput: true, isEmergency: true }, read).catch(
+      (e: unknown) => void this.noteFailure(e, ''),
+    );
+    if (outputs !== undefined) this.err.write(EMERGENCY_NOTE);
+    return outputs;
   }
 
   /** Undefined if there is no program to run. */
@@ -105,7 +124,7 @@ class OutputSearch {
 
     const missing = requested.find(({ folder }) => !existsSync(join(folder, 'shape.json')));
     if (missing !== undefined)
-      throw new CommandError(`${missing.name} has no earlier output in ${missing.folder}: run the program first`);
+      throw new MissingOutput(`${missing.name} has no earlier output in ${missing.folder}: run the program first`);
     const others = otherClusters(plan);
     if (plan.clusters.length + others.length === 0) return this.withoutProgram(undefined);
     const outputs = selectClusters([...plan.clusters, ...others], names).map((cluster) => {

@@ -49,12 +49,15 @@ export function synthesizedClusters(files: ClusterFiles, names: readonly string[
   const output = outputPath(files);
   const found = clustersBelow(output);
   if (found.length === 0) {
-    throw new CommandError(
+    throw new MissingOutput(
       `${output} holds no clusters: run the program first, or name its output folder with --output`,
     );
   }
   return selectClusters(found, names);
 }
+
+/** No synth has written the cluster that a command needs. */
+export class MissingOutput extends CommandError {}
 
 /** The folder that a synth has written. */
 export function outputPath({ output }: ClusterFiles): string {
@@ -85,7 +88,7 @@ export function selectClusters<T extends { readonly name: string }>(
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     const guess = findClosest(unknown, known) ?? known.join(', ');
-    throw new CommandError(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
+    throw new MissingOutput(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
   }
   return found.filter(({ name }) => names.length === 0 || names.includes(name));
 }

@@ -4,7 +4,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 import { decodeLoosely } from '../../yaml/bytes';
 import { YamlError } from '../../yaml/error';
 import { CommandError, UsageError } from '../system/errors';
-import { readYamlString } from '../system/yaml-text';
+import { readYamlString } from '../../yaml/read-string';
 
 /** The start of the `app` that `kvorum init` writes. */
 const COMPILE_STEP = 'npx --no tsc >&2 && ';

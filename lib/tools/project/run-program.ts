@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { PlannedApp } from '../../app/planned-app';
 import { PLAN_FOLDER, PLAN_OUTPUT, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
+import { EMERGENCY } from '../../core/errors/emergency';
 import { styleOf, styleVariables } from '../../core/terminal/style';
 import { LIBRARY_VERSION } from '../../core/version';
 import { CommandError } from '../system/errors';
@@ -12,6 +13,10 @@ import type { ShellOptions } from '../system/shell';
 import { runShell } from '../system/shell';
 import type { TextSink } from '../system/text-sink';
 import type { Program } from './program';
+
+/** What the operator is told after an emergency run. */
+export const EMERGENCY_NOTE =
+  'The program has errors (`kvorum plan` shows them). They do not concern its scripts, so those were written, but no manifests.\n';
 
 /** An app of a program that was run to get its plan. */
 export interface AppPlan extends PlannedApp {
@@ -33,6 +38,12 @@ export interface ProgramOptions extends Omit<ShellOptions, 'env'> {
    * @default false
    */
   readonly allowsErrors?: boolean;
+  /**
+   * Whether errors that do not concern the scripts are tolerated. No manifest is written then.
+   *
+   * @default false
+   */
+  readonly isEmergency?: boolean;
 }
 
 /**
@@ -55,7 +66,11 @@ export async function planProgram<T>(
   try {
     let problem: ProgramFailed | undefined;
     try {
-      const requests = { [PLAN_FOLDER]: place, [PLAN_OUTPUT]: options.writesOutput === true ? '1' : '' };
+      const requests = {
+        [PLAN_FOLDER]: place,
+        [PLAN_OUTPUT]: options.writesOutput === true ? '1' : '',
+        [EMERGENCY]: options.isEmergency === true ? '1' : '',
+      };
       await run(command, { ...options, env: { ...env, ...requests, ...styleVariables(styleOf(err)) } }, err);
     } catch (e) {
       if (!(e instanceof ProgramFailed)) throw e;

@@ -32,6 +32,12 @@ describeConformance('kvorum restore', restoreNeeds, () => {
   });
   afterEach(() => toy.remove());
 
+  test('is not stopped by an error that concerns only later synths', async () => {
+    toy.write('cdk8s.yaml', 'app: node main.cjs\noutput: kvorum.out\n');
+    expect(await restore()).toMatchObject({ code: 0, err: expect.stringMatching(/KV1515[^]*no manifests/) });
+    expect(toy.ran()).toEqual(WHOLE_RUN);
+  });
+
   test('installs only the masters, asks once, and backs up after the check', async () => {
     await expectRejected(restore('own', 'yes\n'), 'it was not confirmed');
     expect(await restore()).toMatchObject({ code: 0, out: expect.stringContaining('toy is restored.') });

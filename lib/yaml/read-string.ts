@@ -1,5 +1,5 @@
-import type { RawNode } from '../../yaml/node';
-import { parseYaml } from '../../yaml/parser';
+import type { RawNode } from './node';
+import { parseYaml } from './parser';
 
 /**
  * Reads a string from a YAML document.

@@ -1,0 +1,31 @@
+/**
+ * The environment variable with which `restore` and the runbook commands run a program again after it has failed. Errors
+ * that do not concern its scripts are then warnings, and no manifest is written.
+ */
+export const EMERGENCY = 'KVORUM_PLAN_EMERGENCY';
+
+/** The file that marks the output of such a run. */
+export const EMERGENCY_FILE = 'emergency.txt';
+
+/** Errors that cannot be acknowledged, but that a running cluster may have lived with. */
+const TOLERATED = new Set(['KV1515', 'KV1581', 'KV1582', 'KV3021']);
+
+/** A change that the cluster rejects would also reach the scripts that set up hosts. */
+const REJECTED_CHANGE = 'KV8511';
+
+export function isEmergency(): boolean {
+  return Boolean(process.env[EMERGENCY]);
+}
+
+/** Whether this run treats an error as a warning. A rule is about manifests, and advice could be acknowledged anyway. */
+export function isTolerated({
+  code,
+  advice,
+  rule,
+}: {
+  readonly code: string;
+  readonly advice?: boolean;
+  readonly rule?: boolean;
+}): boolean {
+  return isEmergency() && code !== REJECTED_CHANGE && (advice === true || rule === true || TOLERATED.has(code));
+}
