@@ -14,7 +14,7 @@ function codes(network: ClusterNetwork, more = {}): readonly string[] {
   const app = ClusterApp.forTesting();
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage(), ...more });
   lab(app, kubeadm({ network }), { endpoint, runbooks: false });
-  return findingsOf(app).flatMap(({ code }) => (/^KV66(?:6|11)/.test(code) ? code : []));
+  return findingsOf(app).flatMap(({ code }) => (/^KV(?:666|6611|6705|1110)/.test(code) ? code : []));
 }
 
 const object = (kind: string, fields: object) => ({ apiVersion: 'v1', kind, metadata: { name: 'one' }, ...fields });
@@ -38,8 +38,9 @@ it("a chart is rejected for the operator's pool, too", () => {
   expect(codes(ClusterNetwork.chart(chart, { podSubnet: '10.244.0.0/16' }))).toEqual(['KV6611']);
 });
 
-it('a manifest gets a warning for a Secret with data', () => {
-  expect(codes(networkOf(object('Secret', { data: { 'ca.key': 'a2V5' } })))).toEqual(['KV6664']);
+it('a manifest is rejected with a secret', () => {
+  expect(codes(networkOf(object('Secret', { data: { 'ca.key': 'a2V5' } })))).toEqual(['KV6705']);
+  expect(codes(networkOf(object('ConfigMap', { data: { password: 'hunter22' } })))).toEqual(['KV1110']);
   expect(codes(networkOf(object('Secret', { type: 'kubernetes.io/service-account-token' })))).toEqual([]);
 });
 

@@ -18,7 +18,7 @@ import { rebootAdvice } from '../hosts/master-reboots';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import type { AuditLogRetention } from '../props/kubeadm-props';
-import { podNetworkAdvice } from './pod-network';
+import { checkNetworkSecrets, podNetworkAdvice } from './pod-network';
 import { proxyAdvice } from './proxy-routes';
 import { serviceProxyAdvice } from './service-proxy';
 import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
@@ -68,6 +68,7 @@ export function reportCluster(
   }
   Findings.of(chart).addCheck(() => checkMachines(chart, plan));
   Findings.of(chart).addCheck(() => findRejectedJobs(chart, plan));
+  Findings.of(chart).addCheck(() => checkNetworkSecrets(chart, plan));
   claimSecrets(chart, plan.props.secrets.source);
 }
 

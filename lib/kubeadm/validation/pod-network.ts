@@ -1,5 +1,9 @@
+import type { IConstruct } from 'constructs';
+
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
+import type { Finding } from '../../core/errors/finding';
+import { findPlainSecrets, rejectPlainSecrets } from '../../core/secrets/plain-secrets';
 import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../facts/codes/cluster';
 import { SOFTWARE } from '../facts/codes/software';
@@ -16,11 +20,26 @@ export function podNetworkAdvice(plan: ClusterPlan): readonly Diagnostic[] {
   if (network.podSubnet === undefined) return [];
   return [
     ...validateNetworkObjects(networkObjects(network), network.podSubnet, {
-      secret: [SOFTWARE.secretInManifest, AT],
-      subnet: [CLUSTER.otherPodSubnet, `${AT}.podSubnet`],
+      secret: AT,
+      subnet: `${AT}.podSubnet`,
     }),
     ...calicoAdvice(plan, network.podSubnet),
   ];
+}
+
+/**
+ * Rejects the values that look like secrets in the other objects of a Pod network, whose manifest everyone can read.
+ *
+ * @returns The false alarms.
+ */
+export function checkNetworkSecrets(cluster: IConstruct, { props }: ClusterPlan): readonly Finding[] {
+  const others = networkObjects(props.network).filter(({ kind }) => kind !== 'Secret');
+  const found = others.map((object) => findPlainSecrets(object, cluster));
+  return rejectPlainSecrets(
+    found,
+    'every user can read the manifest of the Pod network',
+    'move it to a Secret in a chart of the cluster',
+  );
 }
 
 function calicoAdvice({ props, input }: ClusterPlan, podSubnet: string): readonly Diagnostic[] {

@@ -145,7 +145,7 @@ export const HOST = {
   secretInNetwork: defineFinding('kubeadm', {
     code: 'KV6705',
     level: 'error',
-    title: 'the chart of the Pod network contains a secret',
+    title: 'the Pod network contains a secret',
     explanation:
       'The manifest of the Pod network is a file that every user of the first master can read. Keys that a Helm chart ' +
       'generates also change at every synth.',

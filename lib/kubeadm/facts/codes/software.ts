@@ -34,14 +34,6 @@ export const SOFTWARE = {
     fix: "set k8sServiceHost and k8sServicePort in Cilium's Helm values to the name and the port of the endpoint",
     source: 'the documentation of Cilium: Kubernetes without kube-proxy',
   }),
-  secretInManifest: defineFinding('kubeadm', {
-    code: 'KV6664',
-    level: 'warning',
-    title: 'the manifest of the Pod network contains a secret',
-    explanation: 'It is written as a file that every user can read, in the output and on the first master.',
-    fix: 'let the Pod network create its keys in the cluster, or move the object to a chart that you apply later',
-    source: 'kvorum',
-  }),
   firstFoundAddress: defineFinding('kubeadm', {
     code: 'KV6665',
     level: 'warning',

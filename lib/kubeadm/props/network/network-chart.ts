@@ -7,7 +7,6 @@ import { serializeStream } from '../../../core/output/yaml';
 import { withPlaceholders } from '../../../core/secrets/secret-value';
 import type { ManifestObject } from '../../../yaml/kubernetes/objects';
 import { CLUSTER } from '../../facts/codes/cluster';
-import { HOST } from '../../facts/codes/hosts';
 import { validateNetworkObjects } from './validate-objects';
 
 /**
@@ -30,8 +29,8 @@ export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   throwIfProblems(
     '',
     validateNetworkObjects(objects, podSubnet, {
-      secret: [HOST.secretInNetwork, 'chart'],
-      subnet: [CLUSTER.otherPodSubnet, 'podSubnet'],
+      secret: 'chart',
+      subnet: 'podSubnet',
     }),
   );
   return serializeStream(objects);
