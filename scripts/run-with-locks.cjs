@@ -63,7 +63,9 @@ function update(program, locks) {
   const digest = require('../lib/tools/project/program-digest.ts').digestOfProgram();
   const updates = result.apps.map(({ lock, output }) => {
     const options = ['--lock', lock, '--output', output];
-    const [json, plan, accept] = [['plan', '--json'], ['plan'], ['accept']].map((args) => kvorum(...args, ...options));
+    const [json, plan] = [['plan', '--json'], ['plan']].map((args) => kvorum(...args, ...options));
+    // The tests say which runbooks an update may need.
+    const accept = kvorum('accept', ...(plan.code === 3 ? ['--by-hand', 'there is no cluster'] : []), ...options);
     return { lock, json, plan, accept, accepted: readText(lock) };
   });
   return { ...result, digest, updates };

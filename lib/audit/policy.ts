@@ -22,7 +22,7 @@ import type { AuditPolicySpec, AuditRuleProps, AuditStage } from './model';
 import { AUDIT_STAGES } from './model';
 import type { AuditDecision, AuditPolicyOptions, AuditReadOptions } from './policy-options';
 import type { PolicyPlace } from './policy-place';
-import { recommendedRules } from './recommended';
+import { recommendedRules, withFormerRecommendation } from './recommended';
 import type { AuditRequest } from './request';
 import { plainRequest } from './request';
 import { AuditRule } from './rule';
@@ -207,6 +207,16 @@ export class AuditPolicy {
     this.#origin = origin;
     Object.defineProperty(this, POLICY, { value: true });
     Object.freeze(this);
+  }
+
+  /**
+   * The policy that the same program had with kvorum 0.5.0.
+   *
+   * @internal
+   */
+  public _formerly(): AuditPolicy {
+    const options = { omitStages: this.omitStages, omitManagedFields: this.#omitManagedFields };
+    return new AuditPolicy(withFormerRecommendation(this.rules), options, undefined);
   }
 
   /** The policy as data, as in the file. */

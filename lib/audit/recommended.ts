@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util';
+
 import type { AuditLevel, AuditRuleProps } from './model';
 import { AuditRule } from './rule';
 
@@ -11,6 +13,24 @@ function createRule(level: AuditLevel, props: AuditRuleProps): AuditRule {
 }
 
 const WRITES = ['create', 'update', 'patch', 'delete', 'deletecollection'];
+
+const SHELLS = ['pods/exec', 'pods/attach', 'pods/portforward'];
+const PROXIES = ['pods/proxy', 'services/proxy', 'nodes/proxy'];
+const DEBUG = 'pods/ephemeralcontainers';
+
+const entering = (resources: readonly string[]): AuditRule => request({ resources: [{ group: '', resources }] });
+const debugging = (): AuditRule => metadata({ resources: [{ group: '', resources: [DEBUG] }] });
+
+/**
+ * Replaces the recommended rules in a list with those of kvorum 0.5.0, which logged the bodies of debug containers. A
+ * running cluster has these until its API servers are restarted.
+ */
+export function withFormerRecommendation(rules: readonly AuditRule[]): readonly AuditRule[] {
+  const isSame = (one: AuditRule, other: AuditRule): boolean => isDeepStrictEqual(one.spec, other.spec);
+  return rules
+    .filter((rule) => !isSame(rule, debugging()))
+    .map((rule) => (isSame(rule, entering([...SHELLS, ...PROXIES])) ? entering([...SHELLS, DEBUG, ...PROXIES]) : rule));
+}
 
 /**
  * Rules to start with. Bodies that hold secrets are not logged.
@@ -55,22 +75,10 @@ export const recommendedRules = (): readonly AuditRule[] => [
   }),
 
   // Requests that enter a container or bypass the API: the user then acts with another identity's permissions.
-  request({
-    resources: [
-      {
-        group: '',
-        resources: [
-          'pods/exec',
-          'pods/attach',
-          'pods/portforward',
-          'pods/ephemeralcontainers',
-          'pods/proxy',
-          'services/proxy',
-          'nodes/proxy',
-        ],
-      },
-    ],
-  }),
+  entering([...SHELLS, ...PROXIES]),
+
+  // A debug container is one more such request, but its body has environment variables, and may be the whole Pod.
+  debugging(),
 
   // Permissions and admission: an investigation needs the new state.
   request({

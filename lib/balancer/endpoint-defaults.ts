@@ -37,9 +37,7 @@ export function fillEndpoint(
   defaults: EndpointDefaults,
 ): FilledEndpointProps {
   const { name = defaults.name ?? defaultName(context), port = defaults.port ?? PORT } = props;
-  const { programs = defaults.programs } = props;
-  // Up to kvorum 0.3 both were required, and a missing `ca` meant no verification. Such programs keep their haproxy.cfg.
-  const { ca = props.name !== undefined && programs !== undefined ? undefined : defaults.ca } = props;
+  const { programs = defaults.programs, ca = defaults.ca } = props;
   return { ...props, name, port, ...(programs !== undefined && { programs }), ...(ca !== undefined && { ca }) };
 }
 

@@ -46,8 +46,8 @@ export interface BalancerOptions {
    * The cluster's CA file on the load balancer hosts, for example /etc/kubernetes/pki/ca.crt. It must exist when
    * haproxy starts, even if the cluster does not exist yet.
    *
-   * @default - the distribution's CA file. If `name` and `programs` are both set, and on `BalancerHosts`: checks do not verify
-   * API servers, with a warning
+   * @default - the distribution's CA file. Without one, and on `BalancerHosts`, checks do not verify API
+   * servers, with a warning
    */
   readonly ca?: string;
   /**

@@ -1,10 +1,12 @@
 import type { ApiObject } from 'cdk8s';
+import { Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
+import type { Finding } from '../core/errors/finding';
+import { Findings } from '../core/errors/findings';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkProps, readProps } from '../core/schema/props';
 import { flag, object, optional, required, text } from '../core/schema/schema';
@@ -13,12 +15,13 @@ import { IMAGE_PATTERN } from '../core/values/image-name';
 import type { AgeEncryption } from '../etcd/backup/age-encryption';
 import { AGE_ENCRYPTION } from '../etcd/backup/age-encryption';
 import { backupScript } from '../etcd/backup/backup-script';
-import { warnOfCopy } from '../etcd/backup/copy-rules';
+import { checkCopy } from '../etcd/backup/copy-rules';
 import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
 import { clusterNameOf, OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { registerScheduledBackup } from '../etcd/backup/scheduled-backup';
 import { createStorageSecret } from '../etcd/backup/storage-access';
-import { validateImage } from '../etcd/image';
+import { ETCD } from '../etcd/codes';
+import { TOOL_IMAGE, validateImage } from '../etcd/image';
 import {
   controlPlaneNode,
   createCronJob,
@@ -29,31 +32,35 @@ import {
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
 import { container, scriptContainer, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
+import { admitsHostPaths, archiveSettingsOf } from './archive-settings';
 
 /** Props of `DeckhouseArchiveCopy`. */
 export interface DeckhouseArchiveCopyProps {
-  /** An image with `/bin/sh` and the BusyBox tools, pinned to a version tag or a digest. */
-  readonly toolImage: string;
+  /**
+   * An image with `/bin/sh` and the BusyBox tools, pinned to a version tag or a digest.
+   *
+   * @default docker.io/curlimages/curl:8.14.1
+   */
+  readonly toolImage?: string;
   /** The storage outside the cluster. */
   readonly offCluster: IOffClusterCopy;
   /**
    * Encrypts the archive before it is copied.
    *
-   * @default - none: encryption is left to the storage, with a warning if the storage does not encrypt
+   * @default - none, which is an error unless the storage encrypts (KV4523)
    */
   readonly encryption?: AgeEncryption;
   /**
-   * Also copies /etc/kubernetes, as `kubernetes.tar.age`. It contains the CA keys and the key that decrypts the Secrets
-   * in a snapshot. Requires `encryption`.
+   * Also copies /etc/kubernetes, as `kubernetes.tar`. It contains the CA keys and the key that decrypts the Secrets
+   * in a snapshot. Requires `encryption`, or a storage that encrypts.
    *
-   * @default false
+   * @default - true if the program sets `apiserver.encryptionEnabled` of control-plane-manager
    */
   readonly withKeys?: boolean;
   /**
-   * The folder on the masters in which Deckhouse puts its archive: the setting `etcd.backup.hostPath` of
-   * control-plane-manager. Prefer a folder outside etcd's data directory.
+   * The folder on the masters in which Deckhouse puts its archive.
    *
-   * @default /var/lib/etcd
+   * @default - the program's `etcd.backup.hostPath` of control-plane-manager, or else /var/lib/etcd
    */
   readonly hostPath?: string;
   /**
@@ -111,9 +118,9 @@ export interface DeckhouseArchiveCopyProps {
    */
   readonly name?: string;
   /**
-   * Namespace of the CronJob.
+   * Namespace of the CronJob. It must allow host paths, as kube-system does.
    *
-   * @default - the namespace of the chart
+   * @default - the namespace of the chart, which is then required (KV4532)
    */
   readonly namespace?: string;
   /**
@@ -125,7 +132,7 @@ export interface DeckhouseArchiveCopyProps {
 }
 
 const PROPS = object<DeckhouseArchiveCopyProps>({
-  toolImage: required(text(IMAGE_PATTERN)),
+  toolImage: optional(text(IMAGE_PATTERN)),
   offCluster: required(OFF_CLUSTER_COPY),
   encryption: optional(AGE_ENCRYPTION),
   withKeys: optional(flag()),
@@ -144,7 +151,7 @@ const PROPS = object<DeckhouseArchiveCopyProps>({
 });
 
 const DEFAULTS = {
-  hostPath: '/var/lib/etcd',
+  toolImage: TOOL_IMAGE,
   maxAge: '26h',
   schedule: '30 1 * * *',
   timeZone: 'Etc/UTC',
@@ -158,6 +165,7 @@ const DEFAULTS = {
 type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name'>>;
 
 const ARCHIVE = 'etcd-backup.tar.gz';
+const OUT = `${WORK.mountPath}/out`;
 const KEYS: VolumeMount = { name: 'keys', mountPath: '/host/etc/kubernetes', readOnly: true };
 const SOURCE: VolumeMount = { name: 'archive', mountPath: `/archive/${ARCHIVE}`, readOnly: true };
 
@@ -171,64 +179,109 @@ export class DeckhouseArchiveCopy extends Construct {
   public readonly resource: ApiObject;
 
   /**
-   * @throws KV12xx for invalid props and for `withKeys` without `encryption`, KV1306 for an invalid schedule, KV4529
-   * for an invalid time zone, KV4502 for an image without a fixed tag.
+   * @throws KV12xx for invalid props, KV1306 for an invalid schedule, KV4529 for an invalid time zone, KV4502 for an
+   * image without a fixed tag, KV4530 for `withKeys` without encryption.
    */
   public constructor(scope: Construct, id: string, props: DeckhouseArchiveCopyProps) {
     const path = pathOf(scope, id);
     const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
-    this.resource = createCronJob(this, 'Resource', filled, podSpec(filled, clusterNameOf(this)));
+    // The cluster's settings may be added or patched until the synth.
+    const part = (key: keyof PodParts): unknown =>
+      Lazy.any({ produce: () => podParts({ ...filled, ...this.sourceOf(filled) }, clusterNameOf(this))[key] });
+    this.resource = createCronJob(this, 'Resource', filled, {
+      ...controlPlaneNode(filled.node),
+      initContainers: part('initContainers'),
+      containers: part('containers'),
+      volumes: part('volumes'),
+    });
     createStorageSecret(this, filled.offCluster._access, this.resource);
     // A new cluster has no archive to copy yet.
     registerScheduledBackup({ cronJob: this.resource, offCluster: filled.offCluster, runsAtCreation: false });
-    warnOfCopy(this, filled.offCluster, filled.encryption);
+    checkCopy(this, filled.offCluster, filled.encryption);
+    Findings.of(this).addCheck(() =>
+      [...this.validateKeys(filled), ...this.validateNamespace()].map((found): Finding => ({ ...found, scope: this })),
+    );
+  }
+
+  private sourceOf(props: Filled): Source {
+    const settings = archiveSettingsOf(this);
+    const { hostPath = settings.hostPath, withKeys = settings.encryptsSecrets && isEncrypted(props) } = props;
+    return { hostPath, withKeys };
+  }
+
+  private validateKeys(props: Filled): readonly Diagnostic[] {
+    if (props.withKeys !== undefined || isEncrypted(props) || !archiveSettingsOf(this).encryptsSecrets) return [];
+    const message = 'the cluster encrypts its Secrets, so the copy needs their key, but the copy is not encrypted';
+    const fix =
+      "set `encryption: new AgeEncryption({ image: 'IMAGE', recipients: ['age1...'] })`. If you keep the key elsewhere, " +
+      'set `withKeys: false`';
+    return [problem(ETCD.plainKeys, 'encryption', message, { fix })];
+  }
+
+  private validateNamespace(): readonly Diagnostic[] {
+    const { name, metadata } = this.resource;
+    const { namespace } = metadata;
+    if (namespace === undefined) {
+      const fix =
+        `set \`namespace: 'kube-system'\`. If the CronJob ${name} exists already, delete it, and create the storage's Secret ` +
+        "in kube-system; or keep both where they are, for example with `namespace: 'default'`";
+      return [problem(ETCD.noNamespace, 'namespace', 'the CronJob has no namespace', { fix })];
+    }
+    if (admitsHostPaths(this, namespace)) return [];
+    const message = `its Pods mount a host path, which Deckhouse rejects in the namespace ${namespace}`;
+    return [problem(ETCD.rejectedHostPath, 'namespace', message, { given: namespace })];
   }
 }
 
-function validateValue({
-  toolImage,
-  schedule,
-  timeZone,
-  withKeys,
-  encryption,
-}: DeckhouseArchiveCopyProps): readonly Diagnostic[] {
-  const unencrypted = problem(CORE.requiredField, 'encryption', 'the keys would be copied unencrypted', {
+/** What is copied from a master. */
+type Source = Required<Pick<DeckhouseArchiveCopyProps, 'hostPath' | 'withKeys'>>;
+
+type PodParts = Readonly<Record<'initContainers' | 'containers' | 'volumes', readonly unknown[]>>;
+
+function isEncrypted({ encryption, offCluster }: DeckhouseArchiveCopyProps): boolean {
+  return encryption !== undefined || offCluster.encrypts;
+}
+
+function validateValue(props: DeckhouseArchiveCopyProps): readonly Diagnostic[] {
+  const { toolImage = TOOL_IMAGE, schedule, timeZone, withKeys } = props;
+  const unencrypted = problem(ETCD.plainKeys, 'encryption', 'the keys would be copied unencrypted', {
     fix: 'add encryption, or remove withKeys',
   });
   return [
     ...validateImage(toolImage, 'toolImage'),
     ...validateSchedule(schedule, 'schedule'),
     ...validateTimeZone(timeZone),
-    ...(withKeys === true && encryption === undefined ? [unencrypted] : []),
+    ...(withKeys === true && !isEncrypted(props) ? [unencrypted] : []),
   ];
 }
 
-/** The containers that add the encrypted keys to the files to copy. */
-function keySteps(image: string, encryption: AgeEncryption): readonly ContainerSpec[] {
-  const archive = `${WORK.mountPath}/kubernetes.tar`;
+/** The containers that put the archive and the keys into `OUT`. Without age, the storage encrypts them. */
+function packingSteps({ toolImage: image, encryption, withKeys }: Filled & Source): readonly ContainerSpec[] {
+  const keys = `${encryption === undefined ? OUT : WORK.mountPath}/kubernetes.tar`;
   // Naming the CA key explicitly makes tar fail if it is missing.
-  const command = ['tar', '-cf', archive, '-C', '/host', 'etc/kubernetes/pki/ca.key', 'etc/kubernetes'];
+  const command = ['tar', '-cf', keys, '-C', '/host', 'etc/kubernetes/pki/ca.key', 'etc/kubernetes'];
+  const packKeys = { name: 'pack-keys', image, command, volumeMounts: [WORK, KEYS] };
+  if (encryption === undefined) {
+    const addArchive = {
+      name: 'add-archive',
+      image,
+      command: ['cp', SOURCE.mountPath, OUT],
+      volumeMounts: [WORK, SOURCE],
+    };
+    return withKeys ? [addArchive, packKeys] : [];
+  }
+  const encryptKeys = { ...encryption.encrypt(keys, `${OUT}/kubernetes.tar.age`, [WORK]), name: 'encrypt-keys' };
   return [
-    { name: 'pack-keys', image, command, volumeMounts: [WORK, KEYS] },
-    { ...encryption.encrypt(archive, `${WORK.mountPath}/out/kubernetes.tar.age`, [WORK]), name: 'encrypt-keys' },
+    encryption.encrypt(SOURCE.mountPath, `${OUT}/${ARCHIVE}.age`, [WORK, SOURCE]),
+    ...(withKeys ? [packKeys, encryptKeys] : []),
   ];
 }
 
-function podSpec(props: Filled, cluster: string | undefined): Readonly<Record<string, unknown>> {
-  const {
-    toolImage,
-    offCluster,
-    encryption,
-    hostPath,
-    maxAge,
-    node,
-    workSize,
-    memoryLimit,
-    name,
-    withKeys = false,
-  } = props;
+function podParts(props: Filled & Source, cluster: string | undefined): PodParts {
+  const { toolImage, offCluster, hostPath, maxAge, workSize, memoryLimit, name, withKeys } = props;
+  const packing = packingSteps(props);
   const check = scriptContainer(
     { name: 'check', image: toolImage, volumeMounts: [WORK, SOURCE] },
     backupScript('archive'),
@@ -241,24 +294,16 @@ function podSpec(props: Filled, cluster: string | undefined): Readonly<Record<st
   );
   const transport: Transport = {
     container: 'copy-off-cluster',
-    folder: encryption === undefined ? '/archive' : `${WORK.mountPath}/out`,
-    volumeMounts: encryption === undefined ? [WORK, SOURCE] : [WORK],
+    folder: packing.length === 0 ? '/archive' : OUT,
+    volumeMounts: packing.length === 0 ? [WORK, SOURCE] : [WORK],
     temporary: `${WORK.mountPath}/tmp`,
     label: name,
     cluster,
   };
-  const steps = [
-    check,
-    ...(encryption === undefined
-      ? []
-      : [encryption.encrypt(SOURCE.mountPath, `${WORK.mountPath}/out/${ARCHIVE}.age`, [WORK, SOURCE])]),
-    ...(withKeys ? keySteps(toolImage, encryption!) : []),
-    ...offCluster.copyTo(transport),
-  ];
+  const steps = [check, ...packing, ...offCluster.copyTo(transport)];
   const resources = { cpu: '100m', memory: '128Mi', memoryLimit };
   const containers = steps.map((step) => container(step, resources));
   return {
-    ...controlPlaneNode(node),
     initContainers: containers.slice(0, -1),
     containers: containers.slice(-1),
     volumes: [

@@ -27,6 +27,7 @@ import type { DeckhouseProps } from './deckhouse-props';
 import { installSteps } from './dhctl/install-steps';
 import { GIVEN_PROPS } from './given-props';
 import { OBJECT_NAME } from './kinds/kind';
+import type * as Backup from './off-cluster-backup';
 import { DeckhouseRelease, targetOf } from './release';
 
 const PROPS = object<DeckhouseProps>({
@@ -109,9 +110,9 @@ export class Deckhouse implements IDistribution {
     );
   }
 
-  /** Deckhouse makes its own backups, which have only a schedule and a folder. */
+  /** Deckhouse makes its own backups, which have only a schedule and a folder. The other options are for their copies. */
   public conflicts({ etcd }: ClusterChoice): readonly FindingDetails[] {
-    const allowed = ['schedule', 'hostPath'];
+    const allowed = ['schedule', 'hostPath', 'offCluster', ...(etcd?.backup?.offCluster ? COPY_OPTIONS : [])];
     return Object.keys(etcd?.backup ?? {})
       .filter((option) => !allowed.includes(option))
       .map((option) => ({
@@ -119,7 +120,7 @@ export class Deckhouse implements IDistribution {
         property: `etcd.backup.${option}`,
         given: option,
         allowed: allowed.join(', '),
-        fix: 'remove it. For off-cluster copies, add a DeckhouseArchiveCopy to the cluster',
+        fix: COPY_OPTIONS.includes(option) ? 'remove it, or set offCluster' : 'remove it',
       }));
   }
 
@@ -130,6 +131,8 @@ export class Deckhouse implements IDistribution {
     const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
+    const backup = input.etcd?.backup;
+    if (backup?.offCluster !== undefined) loadBackup().addOffClusterBackup(context.chart, backup.offCluster, backup);
     const steps = withMachineStep(installSteps(context, this.bound, input.hosts), context, this.bound.dhctl);
     return { defaultChild: this.bound.masterNodeGroup, steps };
   }
@@ -153,6 +156,17 @@ export class Deckhouse implements IDistribution {
     const masters = hosts.hosts.filter(({ role }) => role !== 'worker').map(({ name }) => name);
     return { ...describeCluster(context, this.cluster.release, masters), _mayBeImported: hasImportedId };
   }
+}
+
+/** The options of `etcd.backup` that are passed on to `DeckhouseArchiveCopy`. */
+const COPY_OPTIONS = [
+  ...['encryption', 'name', 'namespace', 'node', 'suspend'],
+  ...['deadline', 'startingDeadline', 'workSize', 'memoryLimit'],
+];
+
+function loadBackup(): typeof Backup {
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded for the first cluster with off-cluster copies
+  return require('./off-cluster-backup') as typeof Backup;
 }
 
 /** Loads the Deckhouse runbooks on demand: many programs only check or preview a cluster. */

@@ -89,9 +89,12 @@ export const ETCD = {
   }),
   plainCopy: defineFinding('etcd', {
     code: 'KV4523',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'backups leave the cluster unencrypted',
-    explanation: 'A snapshot holds every Secret.',
+    explanation:
+      "A snapshot holds every object. On Deckhouse that includes the CA keys and the nodes' SSH key, so anybody who can read " +
+      'the storage can take over the cluster.',
     fix: 'encrypt it with AgeEncryption, copy it with ResticRepository, or acknowledge that the remote itself encrypts',
     source: 'kvorum',
   }),
@@ -161,6 +164,27 @@ export const ETCD = {
       'both on the node and outside the cluster.',
     fix: 'encrypt the backup with AgeEncryption, or leave the files out',
     source: 'kvorum',
+  }),
+  noNamespace: defineFinding('etcd', {
+    code: 'KV4532',
+    level: 'error',
+    title: 'a Pod that reads etcd backups has no namespace',
+    explanation:
+      'It would go to the namespace of the kubectl context, usually default. There Deckhouse rejects host paths, and ' +
+      'everybody with the role edit could read every Secret of the snapshot.',
+    fix: 'set `namespace`, on the construct or on its chart',
+    source: 'kvorum',
+  }),
+  rejectedHostPath: defineFinding('etcd', {
+    code: 'KV4533',
+    level: 'error',
+    advice: true,
+    title: "the Pod Security policy of a backup's namespace rejects host paths",
+    explanation:
+      "Deckhouse's default policy is Baseline in all but the system namespaces. The CronJob is accepted, but none of its " +
+      'Pods, so no copy is ever made.',
+    fix: "set namespace: 'kube-system', or acknowledge this if the namespace is labeled security.deckhouse.io/pod-policy=privileged",
+    source: "Deckhouse's module admission-policy-engine",
   }),
   maybeNoShell: defineFinding('etcd', {
     code: 'KV4531',

@@ -7,6 +7,9 @@ import { tagOf, whyFloating } from '../core/values/image-name';
 import { ETCD } from './codes';
 import { etcdMinor, EtcdVersion } from './version';
 
+/** The default image for the scripts of backups: a shell, the BusyBox tools and curl. */
+export const TOOL_IMAGE = 'docker.io/curlimages/curl:8.14.1';
+
 /** Validates an image that the user has named, beyond its format. */
 export function validateImage(image: string, property: string): readonly Diagnostic[] {
   const message = whyFloating(image);

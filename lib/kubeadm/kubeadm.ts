@@ -21,6 +21,7 @@ import {
   withUnknownAnonymousLimit,
 } from './changes/anonymous-requests';
 import { deliveredFiles } from './changes/changed-files';
+import { postponeAuditUpdate, withoutAuditUpdate } from './changes/audit-update';
 import { changePlans, clusterRunbooks } from './changes/cluster-runbooks';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { addMarkNodes } from './changes/mark-nodes';
@@ -71,8 +72,7 @@ import { validateCluster } from './validation/validate-cluster';
  */
 export class Kubeadm implements IDistribution {
   /**
-   * The CA file of the cluster on every host, from the first boot on. An endpoint with its own `name` and `programs`
-   * needs `ca: Kubeadm.CA_FILE` to verify the API servers.
+   * The CA file of the cluster on every host, from the first boot on.
    */
   public static readonly CA_FILE = CA_FILE;
 
@@ -122,19 +122,18 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    return clusterRunbooks(this.planOf(context, input), context.deployed);
+    return clusterRunbooks(withoutAuditUpdate(this.planOf(context, input), context.deployed), context.deployed);
   }
 
   /** The runbooks for a change of the masters, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
-    const machines = input.infrastructure?._machineChanges?.(context);
-    return changePlans(this.planOf(context, input), context.deployed!, machines);
+    return plansOf(context, this.nextPlanOf(context, input));
   }
 
   /** What the lock records: the version, and settings that cannot change in a running cluster. */
   public describe(context: ClusterContext, input: DistributionInput): ClusterDescription {
     const { deployed } = context;
-    const plan = this.planOf(context, input);
+    const plan = this.nextPlanOf(context, input);
     const keyNumbers = [this.props.encryptionKeyNumber ?? 1, plan.formerKey?.number ?? 1];
     const description = {
       ...describeCluster(plan, deployed),
@@ -148,6 +147,11 @@ export class Kubeadm implements IDistribution {
         (plan) => !isRefusal(plan) && SETS_ANONYMOUS_LIMIT.includes(plan.operation),
       );
     return isPostponed ? withUnknownAnonymousLimit(description) : withAnonymousLimit(description);
+  }
+
+  /** The cluster after its next change. */
+  private nextPlanOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
+    return postponeAuditUpdate(this.planOf(context, input), context.deployed, (plan) => plansOf(context, plan));
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
@@ -237,4 +241,8 @@ export class Kubeadm implements IDistribution {
       return { host: host.name, parts: [...hostParts(plan, host, shared), ...mirrorParts(host.name), membership] };
     });
   }
+}
+
+function plansOf(context: ClusterContext, plan: ClusterPlan): readonly (Plan | Refusal)[] {
+  return changePlans(plan, context.deployed!, plan.input.infrastructure?._machineChanges?.(context));
 }

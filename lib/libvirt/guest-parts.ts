@@ -25,7 +25,6 @@ const ETCD_DISK = new DataDisk({
   name: SERIALS.etcd,
   device: deviceOf(SERIALS.etcd),
   mountPoint: '/var/lib/etcd',
-  wipe: false,
   neededBy: ['kubelet.service'],
 });
 
@@ -81,6 +80,8 @@ export function containerDisk(config: MachineConfig): IMachinePart {
     name,
     device: deviceOf(name),
     mountPoint,
+    // It has only images and containers, which a new installation must not inherit.
+    wipe: true,
     neededBy: [unit, 'kubelet.service'],
     ...(config._setting(CONTAINER_FILESYSTEM_SETTING) === 'btrfs' && { format: 'btrfs' }),
   });

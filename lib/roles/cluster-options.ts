@@ -5,7 +5,8 @@ import type { SchedulerExtender } from './scheduler-extender';
 
 /**
  * Options of the etcd backup. kubeadm takes the props of `EtcdBackup`, except the etcd version and the images that come
- * from the cluster. Deckhouse takes only `schedule` and `hostPath`, and rejects the others with KV2205.
+ * from the cluster. Deckhouse takes `schedule`, `hostPath` and `offCluster`, and then the options that
+ * `DeckhouseArchiveCopy` has too, except `timeZone`. It rejects the others with KV2205.
  */
 export interface EtcdBackupOptions extends Omit<EtcdBackupProps, 'version' | 'image' | 'toolImage' | 'hostPath'> {
   /**

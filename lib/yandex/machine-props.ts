@@ -98,7 +98,7 @@ export interface YandexMachineProps {
   /**
    * Whether the cloud's serial console is enabled. A change does not affect an existing machine.
    *
-   * @default true
+   * @default false
    */
   readonly serialConsole?: boolean;
   /**

@@ -57,7 +57,7 @@ export function makeMachine(
       },
     ],
     metadata: {
-      [SERIAL_CONSOLE]: props.serialConsole === false ? '0' : '1',
+      [SERIAL_CONSOLE]: props.serialConsole === true ? '1' : '0',
       ...(userData === undefined ? {} : { 'user-data': userData }),
     },
     metadataOptions: { gceHttpToken: serviceAccountId === undefined ? CLOSED : OPEN },

@@ -48,7 +48,6 @@ const ETCD_DISK = new DataDisk({
   name: 'etcd',
   device: BlockDevice.byId(MasterInstance.etcdDevice.replace('/dev/disk/by-id/', '')),
   mountPoint: '/var/lib/etcd',
-  wipe: false,
   neededBy: ['kubelet.service'],
 });
 

@@ -230,7 +230,7 @@ export interface YandexCloudProps {
    * Whether the cloud's serial console is enabled, which its security standard advises against. A change affects only
    * new machines.
    *
-   * @default true
+   * @default false
    */
   readonly serialConsole?: boolean;
   /**

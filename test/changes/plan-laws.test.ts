@@ -120,7 +120,7 @@ const CLOUD: Readonly<Record<keyof YandexCloudProps, Partial<YandexCloudProps>>>
   publicApiAddress: { publicApi: true, publicApiAddress: '203.0.113.1' },
   hostnamePrefix: { hostnamePrefix: 'prod' },
   addressOffset: { addressOffset: 100 },
-  serialConsole: { serialConsole: false },
+  serialConsole: { serialConsole: true },
   podNetworkPorts: { podNetworkPorts: [4789] },
   quotas: {},
   parts: { parts: [new TimeSync({ servers: ['ntp2.example.org'] })] },

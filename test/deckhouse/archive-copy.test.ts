@@ -2,10 +2,9 @@ import { App, Chart, Testing } from 'cdk8s';
 import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import type { DeckhouseArchiveCopyProps } from 'kvorum/deckhouse';
 import * as etcd from 'kvorum/etcd';
-import { RcloneRemote, ResticRepository } from 'kvorum/etcd';
+import { ResticRepository } from 'kvorum/etcd';
 
 import { refusals } from '../support/errors';
-import { stderrOf } from '../support/stderr';
 
 const PROPS: DeckhouseArchiveCopyProps = {
   toolImage: 'docker.io/library/busybox:1.37.0',
@@ -45,16 +44,5 @@ describe('DeckhouseArchiveCopy', () => {
 
   it('is not exported by the etcd module', () => {
     expect(Object.keys(etcd).filter((name) => name.includes('Deckhouse'))).toEqual([]);
-  });
-
-  it('warns about an unencrypted copy', () => {
-    const offCluster = new RcloneRemote({ image: 'a:1', secretName: 'r', destination: 'site:etcd' });
-    const chart = new Chart(new App(), 'etcd');
-    new DeckhouseArchiveCopy(chart, 'copy', { ...PROPS, offCluster });
-    const printed = stderrOf(() => {
-      Testing.synth(chart);
-      chart.node.findAll().forEach((c) => c.node.validate());
-    });
-    expect(printed).toContain('warning KV4523 [etcd/copy encryption]');
   });
 });

@@ -232,8 +232,8 @@ describe('EtcdBackup', () => {
       );
     });
 
-    it('when they leave the cluster unencrypted', () => {
-      expect(warnings({ offCluster: rclone })).toContain('warning KV4523 [etcd/etcd-backup encryption]');
+    it('with an error if they leave the cluster unencrypted', () => {
+      expect(() => warnings({ offCluster: rclone })).toThrow('KV4523 [etcd/etcd-backup encryption]');
     });
 
     it('when the restic image may have no shell for its script', () => {

@@ -13,7 +13,7 @@ const PROPS: EtcdRestorePodProps = {
   snapshotPath: '/var/backups/etcd/snapshot.db',
 };
 
-function podOf(props: object = {}, chartProps = {}) {
+function podOf(props: object = {}, chartProps: object = { namespace: 'recovery' }) {
   const chart = new Chart(new App(), 'etcd', chartProps);
   new EtcdRestorePod(chart, 'restore', { ...PROPS, ...props });
   return Testing.synth(chart)[0];
@@ -130,6 +130,11 @@ describe('EtcdRestorePod', () => {
     );
     Findings.of(pod).acknowledge('KV4511', 'the pull secret is there');
     expect(app.render().length).toBeGreaterThan(0);
+  });
+
+  it('is rejected without a namespace', () => {
+    expect(() => podOf({}, {})).toThrow('KV4532 [etcd/restore namespace]');
+    expect(podOf({ namespace: 'own' }, {}).metadata.namespace).toBe('own');
   });
 
   it('is accepted in other namespaces', () => {

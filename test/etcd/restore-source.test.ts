@@ -17,7 +17,7 @@ const refused = (props: object) =>
   refusedBy((chart) => new EtcdRestorePod(chart, 'restore', props as EtcdRestorePodProps));
 
 function specOf(props: Partial<EtcdRestorePodProps>) {
-  const chart = new Chart(new App(), 'etcd');
+  const chart = new Chart(new App(), 'etcd', { namespace: 'recovery' });
   new EtcdRestorePod(chart, 'restore', { ...POD, ...props });
   return Testing.synth(chart)[0].spec;
 }
@@ -125,14 +125,15 @@ describe('the source of a restore Pod', () => {
     expect(withKey.map((c: any) => c.name)).toEqual(['decrypt']);
   });
 
-  it('outside the cluster needs no node: the scheduler picks a healthy one', () => {
+  it('outside the cluster needs no node: the scheduler picks a healthy master', () => {
     const remote = new RcloneRemote({
       image: 'docker.io/rclone/rclone:1.70.0',
       secretName: 'r',
       destination: 'site:etcd',
     });
     const source = { offCluster: remote, backupName: 'etcd-backup', toolImage };
-    const { nodeName, tolerations, volumes, initContainers } = specOf(source);
+    const { nodeName, tolerations, volumes, initContainers, nodeSelector } = specOf(source);
+    expect(nodeSelector).toEqual({ 'node-role.kubernetes.io/control-plane': '' });
     expect([nodeName, tolerations]).toEqual([
       undefined,
       [{ key: 'node-role.kubernetes.io/control-plane', operator: 'Exists' }],

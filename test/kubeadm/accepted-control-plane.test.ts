@@ -1,4 +1,5 @@
 /** What the plan says about an upgrade, and which control plane the runbooks take for the accepted one. */
+import { Findings } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
@@ -87,7 +88,7 @@ describe('a lock of release 0.3', () => {
 
 describe('changes that are not accepted', () => {
   const plain = ofKubeadm(1);
-  const customized = ofKubeadm(
+  const withAllSettings = ofKubeadm(
     1,
     {
       apiServerProxy: { url: 'http://10.0.0.1:3128', noProxy: ['.example.org', '.example.com'] },
@@ -105,6 +106,10 @@ describe('changes that are not accepted', () => {
     [],
     { audit: AuditPolicy.recommended() },
   );
+  const customized: Program = (app) => {
+    withAllSettings(app);
+    Findings.of(app).acknowledge('KV6661', 'no Service is needed');
+  };
   const unsorted = ofKubeadm(1, { hardening: true, extraArgs: { apiServer: { v: '2', 'event-ttl': '2h' } } });
 
   test.each([

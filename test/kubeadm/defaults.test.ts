@@ -120,13 +120,8 @@ describe('the endpoint', () => {
     ['master01', 'worker01'].map((host) => fileOf(made, host, HAPROXY)?.includes('verify required') === true);
 
   it.each([
-    ['name and programs', { ...API, programs }, { ...API, interface: 'eth0' }, [false, false]],
-    [
-      'a CA only for the nodes',
-      { ...API, programs, ca: Kubeadm.CA_FILE },
-      { ...API, interface: 'eth0' },
-      [false, true],
-    ],
+    ['name and programs', { ...API, programs }, { ...API, interface: 'eth0' }, [true, true]],
+    ['a CA only for the nodes', { ...API, programs, ca: Kubeadm.CA_FILE }, { ...API, interface: 'eth0' }, [true, true]],
     ['a CA, and a public endpoint that repeats nothing', { ...API, programs, ca: Kubeadm.CA_FILE }, {}, [true, true]],
     ['only a name', API, {}, [true, true]],
     ['only programs', { programs }, {}, [true, true]],

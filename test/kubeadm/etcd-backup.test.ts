@@ -113,8 +113,8 @@ test.each<readonly [string, () => unknown]>([
     () => new ResticRepository({ ...RESTIC, environment: { RESTIC_PASSWORD: 'x' } }),
   ],
   [
-    'KV2205 etcd.backup.offCluster',
-    () => new MultiMasterCluster(app, 'prod', { replicas: 3, etcd: { backup: { offCluster } } }),
+    'KV2205 etcd.backup.keep',
+    () => new MultiMasterCluster(app, 'prod', { replicas: 3, etcd: { backup: { offCluster, keep: 3 } } }),
   ],
 ])('rejects: %s', (error, call) => {
   expect(refusals(call)).toEqual([error]);

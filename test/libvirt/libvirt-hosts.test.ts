@@ -67,7 +67,7 @@ describe('hosts', () => {
     );
     expect(filesOf(cluster)['libvirt/worker01.xml']).toContain("name='opt/org.flatcar-linux/config'");
     expect(cluster.machine('worker01').toButane().storage?.filesystems).toMatchObject([
-      { path: '/var/lib/containerd' },
+      { path: '/var/lib/containerd', wipe_filesystem: true },
     ]);
   });
 

@@ -118,7 +118,10 @@ export function expectAcceptedUpdate(release: string, program: string, { digest,
     const isEdited = before.some((record) => record.program !== undefined && record.program !== digest);
     if (digest !== undefined && !isEdited) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
     if (digest === undefined && rows.length > 0) expect(plan.out).toContain('may come from the update');
-    expect(plan).toMatchObject({ code: rows.length === 0 ? 0 : 2, err: '' });
+    // Only a new recommended audit policy may need a runbook: it gives way to any other.
+    const waiting = rows.filter(({ effect }) => effect === 'needs a runbook');
+    expect(waiting.filter(({ property }) => property !== 'audit')).toEqual([]);
+    expect(plan).toMatchObject({ code: waiting.length > 0 ? 3 : rows.length > 0 ? 2 : 0, err: '' });
     expect(accept).toMatchObject({ code: 0, err: '' });
     expect(recordsIn(accepted)).toMatchObject(before.map(uncomparedValues));
   }

@@ -129,11 +129,10 @@ test('an unchanged address offset has no row', () => {
   expect(change({ addressOffset: 100 }, { addressOffset: 100 }).code).toBe(0);
 });
 
-test("the serial console is turned off for new machines, and the row has the cloud's command", () => {
-  const off = { serialConsole: false };
-  const [row] = plan({}, off);
+test("the serial console is off for new machines, and the row has the cloud's command", () => {
+  const [row] = plan({ serialConsole: true }, {});
   expect(row).toMatchObject({ effect: 'new machines only' });
   expect(row!.note).toContain('add-metadata prod-master-0 --metadata serial-port-enable=0');
-  const { resource } = stacksIn(changed(program(off), `${folder()}/kvorum.lock.json`).app).get('prod-workers')!;
+  const { resource } = stacksIn(changed(program({}), `${folder()}/kvorum.lock.json`).app).get('prod-workers')!;
   expect(resource?.yandex_compute_instance?.worker_0).toMatchObject({ metadata: { 'serial-port-enable': '0' } });
 });

@@ -48,7 +48,7 @@ describe('MasterInstance', () => {
           ],
           network_interface: [{ subnet_id: 'subnet-a', ip_address: '10.0.0.10', security_group_ids: ['enp2'] }],
           metadata: {
-            'serial-port-enable': '1',
+            'serial-port-enable': '0',
             'user-data': '${sensitive(file("${path.module}/master-0.user-data"))}',
           },
           metadata_options: { gce_http_token: 2 },

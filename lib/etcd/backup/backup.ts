@@ -14,7 +14,7 @@ import { endpointOfNode, validateCronJob } from '../jobs/cron-job-props';
 import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
-import { warnOfCopy } from './copy-rules';
+import { checkCopy } from './copy-rules';
 import { clusterNameOf } from './off-cluster';
 import { registerScheduledBackup } from './scheduled-backup';
 import { createStorageSecret } from './storage-access';
@@ -70,7 +70,7 @@ export class EtcdBackup extends Construct {
       };
       Findings.of(this).report(ETCD.volatileFolder, details);
     }
-    if (offCluster !== undefined) return warnOfCopy(this, offCluster, encryption);
+    if (offCluster !== undefined) return checkCopy(this, offCluster, encryption);
     Findings.of(this).report(ETCD.onlyOnTheNode, {
       message: 'no off-cluster copy is configured',
       property: 'offCluster',

@@ -105,19 +105,16 @@ choose_copy() {
   if [ -n "$identity" ]; then
     # The drill is delivered with its backup, so that has neither another name nor an earlier release.
     fitting=$(echo "$fitting" | grep -F " $CLUSTER/$identity " || echo "$fitting" | grep -v ' unknown ' || echo "$fitting")
-  elif [ -z "$fitting$OWNER" ]; then
-    # A restore Pod may run in another cluster than the backup.
-    fitting=$(newest_copies < "$1")
+  elif [ -z "$OWNER" ]; then
+    # Only its cluster's name tells a restore Pod that a copy is its own.
+    case $fitting in *" $CLUSTER/"*) ;; *) fitting='' ;; esac
   fi
   if [ -z "$fitting" ] || [ "$(echo "$fitting" | wc -l)" -gt 1 ]; then
     echo 'The newest copy of each owner (time, owner, master, copy):' >&2
     newest_copies < "$1" >&2
     if [ -n "$identity" ]; then fail "the storage has no complete copy with this cluster's identity, $identity. Run a backup"; fi
-    [ -n "$fitting" ] || fail "no complete copy fits. Check backupName and backupOwner"
+    [ -n "$fitting" ] || fail "no complete copy fits. Check backupName, and set backupOwner to one of these owners"
     fail "the copies of several clusters fit. Set backupOwner to one of these owners"
-  fi
-  if [ -z "$identity$OWNER" ] && echo "$fitting" | grep -q 'Z unknown ' && grep '^- unknown ' "$1" >&2; then
-    fail "these copies have no time in their names, and may be newer than ${fitting##* }. Run a backup, or set backupOwner to unknown"
   fi
   echo "etcd-backup: fetching $fitting" >&2
   echo "${fitting##* }"

@@ -5,11 +5,17 @@ import type { AgeEncryption } from './age-encryption';
 import type { IOffClusterCopy } from './off-cluster';
 import { ResticRepository } from './restic-repository';
 
-/** Warns about off-cluster copies that are not encrypted, or might not be made. */
-export function warnOfCopy(scope: Construct, copy: IOffClusterCopy, encryption: AgeEncryption | undefined): void {
+/** Reports off-cluster copies that are not encrypted, or might not be made. */
+export function checkCopy(scope: Construct, copy: IOffClusterCopy, encryption: AgeEncryption | undefined): void {
   warnOfShell(scope, copy);
   if (copy.encrypts || encryption !== undefined) return;
-  Findings.of(scope).report(ETCD.plainCopy, { message: 'the copies are not encrypted', property: 'encryption' });
+  Findings.of(scope).report(ETCD.plainCopy, {
+    message: 'the copies are not encrypted',
+    property: 'encryption',
+    fix:
+      "set `encryption: new AgeEncryption({ image: 'IMAGE', recipients: ['age1...'] })`. If the remote itself encrypts, add " +
+      "`Findings.of(app).acknowledge('KV4523', 'the remote encrypts the copies')`",
+  });
 }
 
 /** Warns about a restic image that may have no shell for the script. */

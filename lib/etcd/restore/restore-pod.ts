@@ -73,6 +73,13 @@ export class EtcdRestorePod extends Construct {
         given: show(checked.snapshotPath),
       });
     }
+    if (this.resource.metadata.namespace === undefined) {
+      Findings.of(this).report(ETCD.noNamespace, {
+        message: 'the restore Pod has no namespace',
+        property: 'namespace',
+        fix: "set `namespace: 'recovery'`, or another namespace in which only administrators can exec into Pods",
+      });
+    }
     if (this.resource.metadata.namespace !== 'kube-system') return;
     Findings.of(this).report(ETCD.restorePodInKubeSystem, {
       message: "the restore Pod is in kube-system, the namespace of the cluster's etcd",
@@ -135,8 +142,8 @@ function podSpec(props: EtcdRestorePodProps, cluster: string | undefined): Reado
 }
 
 function placement(nodeName: string | undefined): Readonly<Record<string, unknown>> {
-  // The scheduler avoids unhealthy nodes. Masters are tolerated, because a cluster may have no other nodes.
-  if (nodeName === undefined) return { tolerations: controlPlaneNode(undefined).tolerations };
+  // The node gets the storage's credentials and the decrypted snapshot, so it must be a master.
+  if (nodeName === undefined) return controlPlaneNode(undefined);
   // The node may be a master, cordoned, or unhealthy.
   return { nodeName, tolerations: [{ operator: 'Exists' }] };
 }

@@ -27,7 +27,7 @@ export interface EtcdRestorePodProps {
   /**
    * The node with the snapshot. The Pod runs there without the scheduler. Required with `snapshotPath`.
    *
-   * @default - with `offCluster`, any node
+   * @default - with `offCluster`, any master
    */
   readonly nodeName?: string;
   /**
@@ -52,10 +52,10 @@ export interface EtcdRestorePodProps {
    */
   readonly backupName?: string;
   /**
-   * Whose copy is restored if several clusters have used the storage: an owner from the Pod's log or from
+   * Whose copy is restored: an owner from the Pod's log or from
    * `fetch-backup --list`.
    *
-   * @default - the only one that fits; with several, the Pod lists them and fails
+   * @default - the only owner with the name of the Pod's cluster; otherwise the Pod lists the owners and fails
    */
   readonly backupOwner?: string;
   /**
@@ -87,7 +87,7 @@ export interface EtcdRestorePodProps {
   /**
    * Namespace of the Pod. The Pod contains every Secret of the snapshot: anybody who can exec into it can read them.
    *
-   * @default - the namespace of the chart
+   * @default - the namespace of the chart, which is then required (KV4532)
    */
   readonly namespace?: string;
   /**

@@ -1,3 +1,4 @@
+import type { AuditPolicy } from '../../audit/policy';
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
@@ -84,6 +85,11 @@ function hardeningFields({ hardening }: ClusterPlan): Readonly<Record<string, Re
   };
 }
 
+/** The value of an audit policy in a record. */
+export function recordedAudit(policy: AuditPolicy | undefined): string {
+  return policy === undefined ? STORED.none : digestOf(policy.toYaml(), 12);
+}
+
 /** Describes a cluster from the schema of its settings. */
 export function describeBySchema(
   { endpoint, input }: ClusterLayout,
@@ -94,11 +100,7 @@ export function describeBySchema(
   const external = input.etcd?.external;
   const others: readonly (readonly [string, unknown, FieldChange])[] = [
     ['endpoint', `${endpoint.host}:${endpoint.port}`, 'refused'],
-    [
-      'audit',
-      input.audit === undefined ? STORED.none : digestOf(input.audit.toYaml(), 12),
-      'is set when the cluster is made',
-    ],
+    ['audit', recordedAudit(input.audit), 'is set when the cluster is made'],
     ['etcd', external === undefined ? STORED.stackedEtcd : STORED.externalEtcd, 'refused'],
     ...(external?.endpoints ?? []).map(
       (url) => [`${ETCD_MEMBER}${url}`, STORED.usedEndpoint, 'changes the members of etcd'] as const,

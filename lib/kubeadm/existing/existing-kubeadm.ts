@@ -1,3 +1,4 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
@@ -16,6 +17,7 @@ import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
 import { givenNodeOptions } from '../../topology/node-options';
+import { postponeAuditUpdate } from '../changes/audit-update';
 import { addEtcdBackup } from '../configuration/etcd-backup';
 import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
@@ -99,8 +101,7 @@ export class ExistingKubeadm implements IDistribution {
 
   /** The runbooks for a change of the hosts, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
-    if (findUnsupportedFolders(deployedFolders(this.props, context.deployed)).length > 0) return [];
-    return existingChangePlans(this.planOf(context, input), context.deployed!);
+    return this.plansOf(this.planOf(context, input), context.deployed!);
   }
 
   /** The version and the settings, for the lock. */
@@ -114,7 +115,13 @@ export class ExistingKubeadm implements IDistribution {
   private planOf(context: ClusterContext, input: DistributionInput): ExistingPlan {
     const [host, port = API_SERVER_PORT] = this.props.controlPlaneEndpoint?.split(':') ?? [];
     const api = host === undefined ? input.endpoint : { host, port: Number(port), certSans: [] };
-    return { ...layoutOf(context, input, api), props: this.props };
+    const plan = { ...layoutOf(context, input, api), props: this.props };
+    return postponeAuditUpdate(plan, context.deployed, (next) => this.plansOf(next, context.deployed!));
+  }
+
+  private plansOf(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
+    const isSupported = findUnsupportedFolders(deployedFolders(this.props, deployed)).length === 0;
+    return isSupported ? existingChangePlans(plan, deployed) : [];
   }
 }
 

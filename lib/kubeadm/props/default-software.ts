@@ -3,6 +3,7 @@ import type { Construct } from 'constructs';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { onceFor } from '../../core/once-for';
+import { TOOL_IMAGE } from '../../etcd/image';
 import type { MachineOs } from '../../machine/config/machine-os';
 import type { DistributionInput } from '../../roles/roles';
 import { SOFTWARE } from '../facts/codes/software';
@@ -11,8 +12,6 @@ import { KubernetesPrograms } from './kubernetes-programs';
 import { ContainerRuntime } from './runtime/container-runtime';
 
 // Running clusters depend on these defaults: another value would change their hosts.
-
-const TOOL_IMAGE = 'docker.io/curlimages/curl:8.14.1';
 
 /** A default, with the call that a program would write for it. Equal calls mean equal values. */
 interface Default<T> {

@@ -34,7 +34,7 @@ export const CONTAINER_DIRECTORY_SETTING = 'the folder for container storage';
 
 /** Props of `DataDisk`. */
 export interface DataDiskProps {
-  /** The disk, or a volume such as the `device` of a LuksVolume. Ignition wipes it on first boot. */
+  /** The disk, or a volume such as the `device` of a LuksVolume. */
   readonly device: BlockDevice;
   /**
    * Format of the filesystem.
@@ -69,10 +69,11 @@ export interface DataDiskProps {
    */
   readonly neededBy?: readonly string[];
   /**
-   * Whether Ignition wipes the disk on first boot. It has no effect on Debian and Ubuntu, where only an empty disk is
-   * formatted.
+   * Whether Ignition erases the disk each time that the host is installed. Otherwise it formats an empty disk, reuses a
+   * filesystem with this format and label, and stops the first boot at any other. It has no effect on Debian and Ubuntu,
+   * where only an empty disk is formatted.
    *
-   * @default true
+   * @default false
    */
   readonly wipe?: boolean;
   /**
@@ -135,7 +136,7 @@ export class DataDisk implements IMachinePart {
     // An installer never wipes a disk, so `wipe` must not show up as a change of its config. The etcd disk is exempt,
     // because the locks of libvirt and cloud clusters have its digest with `wipe: false`.
     const ignoresWipe = machine.os.setup === 'installer' && mountPoint !== '/var/lib/etcd';
-    const wipe = ignoresWipe || (this.props.wipe ?? true);
+    const wipe = ignoresWipe || this.props.wipe === true;
     // Volumes are created only after all disks have been partitioned.
     const partition = this.device.isVolume ? this.device : BlockDevice.byPartLabel(label);
     if (!this.device.isVolume) {

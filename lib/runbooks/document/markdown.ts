@@ -228,6 +228,7 @@ const VARIABLES: Readonly<Record<string, RunbookText>> = {
   planned: text('the directory `hosts/$node` next to the directory of this document'),
   apply: text('the path to `libvirt/apply.sh` in the cluster directory'),
   installer: text('the path of the `apply.sh` that installs the hosts (see `BOOT.md`)'),
+  is_clone: text('`yes` if the cluster of the snapshot may still run on other machines, otherwise `no`'),
   found: text('a file for the objects'),
   role: text('`master` or `worker`'),
   masters: text('the names of all masters, separated by spaces'),

@@ -3,8 +3,10 @@ import type { RunbookHost } from '../host';
 import type { Procedure } from '../procedure';
 import type { Step } from '../step';
 import { findTools } from '../steps/backup';
+import { suspendClone, watchClone } from '../steps/clone';
 import { startControlPlane, startEtcd, stopControlPlane, stopEtcd } from '../steps/processes';
 import {
+  FIND_CLONE,
   FOREIGN,
   IDENTITY,
   prepareRestore,
@@ -55,8 +57,8 @@ export function restoreCluster(
       clients: hasKubernetes ? '' : clientsOf(cluster),
     }),
     options: [SNAPSHOT, ROUND, FOREIGN],
-    opening: [IDENTITY, restoredFolder(cluster), `members_after=${members}`].join('\n'),
-    variables: RESTORE_VARIABLES,
+    opening: [IDENTITY, FIND_CLONE, restoredFolder(cluster), `members_after=${members}`].join('\n'),
+    variables: [...RESTORE_VARIABLES, 'is_clone'],
     steps: [
       findTools(names),
       prepareRestore(cluster, names),
@@ -66,8 +68,9 @@ export function restoreCluster(
       swapData(cluster, names),
       startEtcd(cluster, names),
       ...beforeApi,
-      ...(hasKubernetes ? [startControlPlane(names)] : []),
+      ...(hasKubernetes ? [watchClone(names[0]!), startControlPlane(names)] : []),
       ...cluster.masters.map(works),
+      ...(hasKubernetes ? [suspendClone(names[0]!)] : []),
     ],
     afterwards: text(
       'To restore the same snapshot again later, add `--round 2`. Otherwise the restore counts as already done.',

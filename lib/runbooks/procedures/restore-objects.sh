@@ -115,3 +115,11 @@ systemctl stop kvorum-objects-api kvorum-objects-etcd || true
 rm -rf /var/lib/kvorum/objects
 HOST
 }
+
+# The file with the objects is removed from your machine
+is_remove_objects() {
+  answer test ! -e "$found"
+}
+do_remove_objects() {
+  rm -f "$found"
+}

@@ -56,6 +56,7 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
       findObjects(),
       createObjects(),
       stopServing(),
+      removeObjects(),
     ],
   };
 }
@@ -125,5 +126,21 @@ function stopServing(): Step {
     takes: '1 s',
     back: text('nothing to roll back'),
     effects: [],
+  };
+}
+
+/** The file has decrypted Secrets. After a failure it stays, so that an object that the cluster rejects can be edited. */
+function removeObjects(): Step {
+  return {
+    ...BASH.step('remove_objects'),
+    id: 'remove-file',
+    title: text('The file with the objects is removed from your machine'),
+    hosts: ['workstation'],
+    expect: text('The file is gone.'),
+    look: 'ls "$found"',
+    seconds: 30,
+    back: text('nothing to roll back'),
+    effects: [],
+    isHarmless: true,
   };
 }

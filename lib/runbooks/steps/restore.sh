@@ -8,6 +8,17 @@ name_folder() {
   restored=@data_dir@/replaced-$identity
 }
 
+# Sets is_clone: whether the snapshot's cluster may still run elsewhere. If it is unknown, the masters' addresses decide.
+find_clone() {
+  if [[ -z $cluster_identity || ${snapshot_identity-} != "$cluster_identity" ]]; then
+    is_clone=${foreign/no/unknown}
+  elif [[ ${host_identities-} = *"$cluster_identity"* ]]; then
+    is_clone=no
+  else
+    is_clone=unknown
+  fi
+}
+
 # Sets members_after to one master.
 survivor_alone() {
   members_after=$survivor=https://$(address_of "$survivor"):@port@
@@ -36,6 +47,7 @@ if [ "$(@tool@ snapshot status /var/lib/kvorum/snapshot.db -w simple | cut -d, -
   rm -rf @data_dir@/part-"$identity"
   echo 'the snapshot is empty' && exit 1
 fi
+# @mark_clone@
 chown -R --reference=@data_dir@ @data_dir@/part-"$identity"
 mv @data_dir@/part-"$identity" @data_dir@/restored-"$identity"
 HOST
@@ -63,13 +75,16 @@ to_snapshot() {
 
 # A snapshot contains the peer URLs of its members, which tell whether it comes from this cluster.
 own_snapshot() {
-  known=$foreign
+  known=no
   for one in $addresses; do
     if grep -aqF "https://$one:@port@" /var/lib/kvorum/snapshot.db; then known=yes; fi
   done
-  if [ "$known" != yes ]; then
+  if [[ $known != yes && $foreign != yes ]]; then
     echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign to restore it anyway' && exit 1
   fi
+}
+mark_clone() {
+  if [[ $is_clone = yes || ($is_clone = unknown && $known = no) ]]; then touch @data_dir@/part-"$identity"/clone; fi
 }
 
 # The restored data is in place
@@ -86,6 +101,7 @@ if [ -e "restored-$identity/member" ]; then
   if [ -e member ]; then mv -T member "old-$identity/member-$(date +%s)"; fi
   mv -T "restored-$identity/member" member
 fi
+if [ -e "restored-$identity/clone" ]; then touch "old-$identity/clone"; fi
 mv -T "old-$identity" "$restored"
 rm -rf "restored-$identity" /var/lib/kvorum/snapshot.db
 HOST

@@ -38,6 +38,9 @@ export const RESTORE_VARIABLES = ['identity', 'restored', 'members_after'];
  */
 export const IDENTITY = BASH.lines('name_restore');
 
+/** Code that sets `is_clone`, which `prepareRestore` needs for a snapshot from this machine. */
+export const FIND_CLONE = BASH.lines('find_clone');
+
 /** Code that sets `restored`: the folder for the old data. It exists once the new data is in place. */
 export function restoredFolder({ places }: RunbookCluster): string {
   return BASH.lines('name_folder', { data_dir: places.dataDir });
@@ -70,6 +73,7 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
     revision: bumpsRevision ? ' --bump-revision=1000000000 --mark-compacted' : '',
     to_snapshot: isThere ? '' : toSnapshot(cluster, '/var/lib/kvorum/snapshot.db'),
     own_snapshot: isThere ? '' : BASH.lines('own_snapshot', { port: peerPort }),
+    mark_clone: isThere ? '' : BASH.lines('mark_clone', { data_dir: dataDir }),
   };
   const [send, ...others] = BASH.commandsOf('do_prepare_restore', values);
   return {

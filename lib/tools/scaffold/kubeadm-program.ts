@@ -233,7 +233,6 @@ const state = {
   sshClients: operators,
   apiClients: operators,
   publicApi: true,
-  serialConsole: false,
   parts,
   backend: (stack) => {
     // A stack's ID starts with the cluster's name, so no other cluster in this bucket has the same key.

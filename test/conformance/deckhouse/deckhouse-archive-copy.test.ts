@@ -6,7 +6,7 @@ import { loadAll } from 'js-yaml';
 import { Findings } from 'kvorum';
 import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import type { DeckhouseArchiveCopyProps } from 'kvorum/deckhouse';
-import { AgeEncryption, RcloneRemote } from 'kvorum/etcd';
+import { AgeEncryption, RcloneRemote, ResticRepository } from 'kvorum/etcd';
 
 import { etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
@@ -35,7 +35,16 @@ function manifestOf(props: Partial<DeckhouseArchiveCopyProps> = {}): object {
   return loadAll(Yaml.stringify(...(Testing.synth(chart) as unknown[])))[0] as object;
 }
 
-const judges = [...etcdJudges, ...apiServerJudges, 'shellcheck', 'busybox', 'rclone', 'age', 'age-keygen'] as const;
+const judges = [
+  ...etcdJudges,
+  ...apiServerJudges,
+  'shellcheck',
+  'busybox',
+  'rclone',
+  'restic',
+  'age',
+  'age-keygen',
+] as const;
 
 describeConformance("the copy of Deckhouse's archive", { judges }, () => {
   let server: EtcdServer;
@@ -60,6 +69,8 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
   afterEach(() => removeFolder(folder));
   afterAll(() => server.stop());
 
+  const resticEnvironment = () => ({ RESTIC_REPOSITORY: join(folder, 'restic'), RESTIC_PASSWORD: 'secret' });
+
   /** Packs a snapshot as Deckhouse does. */
   async function pack(snapshot: Buffer): Promise<void> {
     writeFileSync(join(folder, 'etcd-backup.snapshot'), snapshot);
@@ -71,6 +82,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     const more = Object.entries({
       RCLONE_CONFIG_SITE_TYPE: 'alias',
       RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site'),
+      ...resticEnvironment(),
       PATH: path,
     }).map(([name, value]) => ({ name, value }));
     const on = (c: PodSpec['containers'][number]) => ({ ...c, env: [...(c.env ?? []), ...more] });
@@ -78,7 +90,11 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
       { ...spec, initContainers: spec.initContainers?.map(on), containers: spec.containers.map(on) },
       {
         program: (image, name) =>
-          image === TOOLS ? join(path, name === 'tar' ? name : 'sh') : judge(name as 'rclone'),
+          image === TOOLS
+            ? join(path, ['tar', 'cp'].includes(name) ? name : 'sh')
+            : name === '/bin/sh'
+              ? join(path, 'sh')
+              : judge(name as 'rclone'),
         volumes: { archive, ...volumes },
         fields: { 'metadata.name': 'archive-29377860-abcde', 'status.hostIP': '2001:db8::1' },
         replace: [
@@ -131,6 +147,17 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
       'the key',
     );
     expect(() => manifestOf({ withKeys: true })).toThrow('the keys would be copied unencrypted');
+  });
+
+  it('copies the keys without age to restic, which encrypts them', async () => {
+    const keys = join(folder, 'host/etc/kubernetes');
+    mkdirSync(join(keys, 'pki'), { recursive: true });
+    writeFileSync(join(keys, 'pki/ca.key'), 'the key');
+    symlinkSync(judge('restic'), join(path, 'restic'));
+    const offCluster = new ResticRepository({ image: 'docker.io/restic/restic:0.18.0', secretName: 'restic' });
+    expect(await runJob(manifestOf({ offCluster, withKeys: true }), { keys })).toBeUndefined();
+    const listed = await must(judge('restic'), ['--no-cache', 'ls', 'latest'], { env: resticEnvironment() });
+    expect(listed.match(/(?<=\/out\/).+/g)).toEqual(['etcd-backup.tar.gz', 'kubernetes.tar']);
   });
 
   it.each([

@@ -80,10 +80,10 @@ describeConformance(
         expect(await cluster.fetchInPod('restore')).toEqual(failure('several clusters fit'));
       });
 
-      it('reach a restore Pod in any cluster, which needs an owner only if several fit', async () => {
+      it('reach a restore Pod of another cluster, or of several namesakes, only by their owner', async () => {
         const [prod, staging] = [await create(), await create({ name: 'staging' })];
         const { snapshot } = await prod.backUp();
-        expect(await staging.fetchInPod('restore')).toMatchObject({ snapshot });
+        expect(await staging.fetchInPod('restore')).toEqual(failure('set backupOwner'));
         await staging.backUp();
         await expectEveryFetch(prod, { snapshot });
 
@@ -151,7 +151,7 @@ describeConformance(
         const { snapshot } = await cluster.backUpWithoutOwner(1);
         await (await create({ name: 'staging' })).backUp();
         expect(await cluster.fetch('with the lock')).toMatchObject({ snapshot });
-        expect(await cluster.fetchInPod('restore')).toEqual(failure('several clusters fit'));
+        expect(await cluster.fetchInPod('restore')).toEqual(failure('set backupOwner'));
       });
 
       it('without an owner are not downloaded without end', async () => {

@@ -457,7 +457,7 @@ describeConformance('the backup', { judges }, () => {
       };
       const offCluster = new RcloneRemote({ ...RCLONE, environment });
       const encryption = new AgeEncryption({ image: AGE, recipients: [recipient] });
-      const props = { toolImage: TOOLS, offCluster, encryption, withKeys: true };
+      const props = { toolImage: TOOLS, offCluster, encryption, withKeys: true, namespace: 'kube-system' };
       const project = new FetchingProject(folder, (cluster) => new DeckhouseArchiveCopy(cluster, 'copy', props));
       mkdirSync(join(folder, 'etcd/prod/copy/latest'), { recursive: true });
       const names = ['etcd-backup.tar.gz', 'kubernetes.tar'];

@@ -7,6 +7,7 @@ import { DeckhouseArchiveCopy } from 'kvorum/deckhouse';
 import { AgeEncryption, EtcdBackup, EtcdVersion, RcloneRemote, ResticRepository } from 'kvorum/etcd';
 import type { EtcdBackupProps, EtcdRestorePodProps } from 'kvorum/etcd';
 
+import { markCluster } from '../../../lib/topology/cluster-mark';
 import { TRIED_VERSIONS, etcdJudges, EtcdServer } from '../../judges/etcd/etcd';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
@@ -52,7 +53,8 @@ describeConformance('the restore Pod reads what backups have written', { judges 
       copyFileSync(await server.save('snapshot.db'), join(folder, 'etcd-backup.snapshot'));
       await must('tar', ['-czf', join(folder, 'etcd-backup.tar.gz'), '-C', folder, 'etcd-backup.snapshot']);
       await must('/bin/sh', ['-c', 'gzip -c etcd-backup.snapshot > snapshot.db.gz'], { cwd: folder });
-      const chart = new Chart(new App(), 'deckhouse');
+      const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
+      markCluster(chart);
       new DeckhouseArchiveCopy(chart, 'archive', { toolImage, offCluster: rclone, encryption });
       await runJob(chart, { archive: join(folder, 'etcd-backup.tar.gz') });
     });
@@ -64,6 +66,7 @@ describeConformance('the restore Pod reads what backups have written', { judges 
     async function backUp(name: string, props: Partial<EtcdBackupProps>): Promise<void> {
       mkdirSync(join(folder, name));
       const chart = new Chart(new App(), 'etcd');
+      markCluster(chart);
       const image = `registry.example.com/etcd:${version}.30-0`;
       const hostPath = '/var/backups/etcd';
       const options = { version: EtcdVersion.of(version), image, toolImage, hostPath, minimumFree: 0, ...props };

@@ -6,6 +6,7 @@ import { loadAll } from 'js-yaml';
 import { EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
 import type { EtcdRestorePodProps } from 'kvorum/etcd';
 
+import { markCluster } from '../../../lib/topology/cluster-mark';
 import { etcdProgram, type EtcdMinor, type EtcdServer } from '../../judges/etcd/etcd';
 import { type Ended, PodRun, type PodOptions, type PodSpec } from '../../judges/kubernetes/pod';
 import { freePorts } from '../../judges/loopback';
@@ -14,7 +15,9 @@ import { judge } from '../../judges/shared';
 
 /** The Pod as it is in the YAML that a plain app writes. */
 export function restoreManifest(version: EtcdMinor, props: Partial<EtcdRestorePodProps>): { readonly spec: PodSpec } {
-  const chart = new Chart(new App(), 'etcd');
+  const chart = new Chart(new App(), 'etcd', { namespace: 'recovery' });
+  // The Pod takes the copies of a cluster with this name.
+  markCluster(chart);
   new EtcdRestorePod(chart, 'restore', {
     version: EtcdVersion.of(version),
     image: `registry.example.com/etcd:${version}.30-0`,

@@ -82,7 +82,7 @@ describe('DataDisk', () => {
     expect(config.storage?.disks).toEqual([
       {
         device: '/dev/disk/by-id/virtio-containers',
-        wipe_table: true,
+        wipe_table: false,
         partitions: [{ label: 'containers', number: 1 }],
       },
     ]);
@@ -92,9 +92,16 @@ describe('DataDisk', () => {
         format: 'btrfs',
         path: '/var/mnt/containers',
         label: 'containers',
-        wipe_filesystem: true,
+        wipe_filesystem: false,
       },
     ]);
+  });
+
+  it('is wiped only on request', () => {
+    expect(configWith([new DataDisk({ ...PROPS, wipe: true })]).storage).toMatchObject({
+      disks: [{ wipe_table: true }],
+      filesystems: [{ wipe_filesystem: true }],
+    });
   });
 
   it('creates the directories of its bindings, on the disk and at their mount points', () => {

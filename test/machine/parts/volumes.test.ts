@@ -40,7 +40,7 @@ it('a data disk can be on an encrypted volume on a RAID array', () => {
   expect(storage.luks).toMatchObject([
     { name: 'data', device: '/dev/md/data', clevis: { tpm2: true, threshold: 2, tang: [TANG] } },
   ]);
-  expect(storage.filesystems).toMatchObject([{ device: '/dev/mapper/data', path: '/var/data', wipeFilesystem: true }]);
+  expect(storage.filesystems).toMatchObject([{ device: '/dev/mapper/data', path: '/var/data', wipeFilesystem: false }]);
   expect(unitOf(configWith(parts, FCOS), 'var-data.mount')?.contents).toContain('What=/dev/mapper/data\n');
 });
 

@@ -38,6 +38,19 @@ test.each([
   expect(names).toEqual(created.map((name) => `secret/${name}`));
 });
 
+test('the file with the decrypted Secrets is removed at the end, and the snapshot stays', async () => {
+  world.keep(`${BACKUPS}/etcd.db`, 'data');
+  const found = `${BACKUPS}/${world.sumOf(`${BACKUPS}/etcd.db`)}-secrets-shop-all.yaml`;
+  world.keep(found, secret('s1'));
+  const args = ['--snapshot', world.path(`${BACKUPS}/etcd.db`), '--kind', 'secrets', '--namespace', 'shop'];
+  expect(await world.run(script, args)).toMatchObject({ code: 0 });
+  expect([found, `${found}.created`, `${BACKUPS}/etcd.db`].map((path) => world.find(path))).toEqual([
+    undefined,
+    'secret/s1\n',
+    'data',
+  ]);
+});
+
 test('without quorum the script changes nothing, and reports that in its exit code', async () => {
   for (const address of world.addresses) world.power(address, false);
   world.keep(`${BACKUPS}/etcd.db`, 'data');

@@ -2,11 +2,13 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { findTools } from '../../../runbooks/steps/backup';
+import { suspendClone, watchClone } from '../../../runbooks/steps/clone';
 import { checkSurvivor } from '../../../runbooks/steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../../../runbooks/steps/processes';
 import { checkStillUnreachable, OTHERS_ARE_GONE } from '../../../runbooks/steps/recovery';
 import {
   endRestore,
+  FIND_CLONE,
   FOREIGN,
   IDENTITY,
   prepareRestore,
@@ -72,13 +74,14 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
     ],
     opening: [
       IDENTITY,
+      FIND_CLONE,
       FIND_ARCHIVE,
       restoredFolder(cluster),
       singleMemberLines(cluster),
       ...(isSingle ? [] : [BASH.lines('find_others'), OTHERS_ARE_GONE]),
     ].join('\n'),
     runsEtcd: true,
-    variables: RESTORE_VARIABLES,
+    variables: [...RESTORE_VARIABLES, 'is_clone'],
     steps: [
       findTools(survivor),
       prepareRestore(cluster, survivor),
@@ -94,6 +97,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
       swapData(cluster, survivor),
       putOldKeys(),
       startEtcd(cluster, survivor),
+      watchClone('$survivor'),
       startApi(survivor),
       checkSurvivor(cluster),
       takeOldCa(),
@@ -101,6 +105,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
         ? [...whenApiAnswers, waitForEmptyQueue(), checkHostHealth(cluster, machine)]
         : letGoOfOthers(cluster, machine, whenApiAnswers)),
       resumeFencing('$survivor'),
+      suspendClone('$survivor'),
       endRestore(),
     ],
     ...(isSingle ? {} : { afterwards: oneMasterNow(cluster) }),

@@ -268,6 +268,19 @@ export const COMMON: RunbookCatalogue = {
   'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created':
     'выполните kubectl delete для объектов из `$found.created`; если файла нет, ничего не создано',
   'The temporary copy of the snapshot is removed from the master': 'Временная копия снимка удалена с master-узла',
+  'The file with the objects is removed from your machine': 'Файл с объектами удалён с вашей машины',
+  'If the snapshot is from other machines, its off-cluster backups will be suspended once the API is up':
+    'Если снимок сделан на других машинах, копирование во внешнее хранилище будет приостановлено сразу после запуска API',
+  'There is no file `clone`, or the unit `kvorum-suspend-copies` is active.':
+    'Файла `clone` нет, или юнит `kvorum-suspend-copies` активен.',
+  'If the snapshot is from other machines, its off-cluster backups are suspended':
+    'Если снимок сделан на других машинах, копирование во внешнее хранилище приостановлено',
+  'There is no file `clone`. Skip this step if there was none.':
+    'Файла `clone` нет. Если его не было, пропустите этот шаг.',
+  'Warning: the backup %s is suspended, because the snapshot comes from other machines. If that cluster is gone, resume it: %s':
+    'Внимание: резервное копирование %s приостановлено, потому что снимок сделан на других машинах. Если того кластера больше нет, возобновите его: %s',
+  '`yes` if the cluster of the snapshot may still run on other machines, otherwise `no`':
+    '`yes`, если кластер снимка может ещё работать на других машинах, иначе `no`',
   'The directory is gone.': 'Каталога нет.',
   'The API servers on these masters are stopped': 'API-серверы этих master-узлов остановлены',
   'No process is left.': 'Процессов не осталось.',
