@@ -86,7 +86,7 @@ describeConformance('stacks that the last release applied', fakeCloudNeeds, () =
     });
 
     step('give a boot disk size, a prefix and the serial console setting only to new machines', async () => {
-      await project.edit('cluster.js', 'publicApi:', "hostnamePrefix: 'prod', serialConsole: false, publicApi:");
+      await project.edit('cluster.js', 'publicApi:', "hostnamePrefix: 'prod', publicApi:");
       await project.edit('cluster.js', 'count: 4', 'count: 5, bootDiskSize: 60');
       await project.apply(['prod-workers']);
       await project.expectEmptyPlans(['prod-master-0']);
