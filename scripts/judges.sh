@@ -41,6 +41,7 @@ judges=(
   "age             debian_file         age 1.1 usr/bin/age"
   "age-keygen      debian_file         age 1.1 usr/bin/age-keygen"
   "sops            conda_or_go         go-sops 3.13.1 bin/sops github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"
+  "helm            conda_or_go         kubernetes-helm 4.2.0 bin/helm helm.sh/helm/v4 helm.sh/helm/v4/cmd/helm"
   "kube-apiserver  kubernetes_command  $KUBERNETES"
   "kube-scheduler  kubernetes_command  $KUBERNETES"
   "kube-controller-manager kubernetes_command $KUBERNETES"

@@ -59,6 +59,7 @@ export type Judge =
   | 'age'
   | 'age-keygen'
   | 'sops'
+  | 'helm'
   | 'curl'
   | 'openssl'
   | 'quadlet'
