@@ -21,7 +21,7 @@ describe('the security pages', () => {
   });
 });
 
-const RISKY_GLOBALS = /^(?:fetch|WebSocket|EventSource|eval|getBuiltinModule)$/;
+const RISKY_GLOBALS = /^(?:fetch|WebSocket|EventSource|eval)$/;
 
 /** The packages and Node modules that a source file loads, and the globals with which it could do without them. */
 function dependenciesOf(source: string): readonly string[] {
@@ -35,7 +35,8 @@ function dependenciesOf(source: string): readonly string[] {
     } else if (ts.isCallExpression(node) || ts.isNewExpression(node)) {
       const callee = node.expression.getText(file).replace(/^(?:globalThis|global|process)\./, '');
       if (callee === 'require' || callee === 'import') addModule(node.arguments![0]!);
-      if (RISKY_GLOBALS.test(callee)) names.push(callee);
+      if (callee === 'getBuiltinModule') addModule(node.arguments![0]!);
+      else if (RISKY_GLOBALS.test(callee)) names.push(callee);
     }
     ts.forEachChild(node, visit);
   };
@@ -58,14 +59,24 @@ it('the library loads no module that opens connections or starts processes', () 
   const allowed = [
     ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'cdk8s', 'cdktf', 'constructs', 'ignore', 'ipaddr.js'],
     ...['node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path', 'node:path/posix'],
-    ...['node:events', 'node:stream', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
+    ...[
+      'node:events',
+      'node:stream',
+      'node:timers/promises',
+      'node:url',
+      'node:util',
+      'node:worker_threads',
+      'node:zlib',
+    ],
   ];
   const TUNNEL = 'tools/apply/access/api-tunnel.ts';
+  const PROXY = 'tools/apply/access/api-proxy.ts';
   // SECURITY.md names the ports that these files open or try.
-  const usePorts = [TUNNEL, 'tools/system/listening.ts'];
+  const usePorts = [PROXY, 'tools/system/listening.ts'];
   // SECURITY.md names the processes that these files start.
   const startProcesses = [
     'core/secrets/named-command.ts',
+    PROXY,
     TUNNEL,
     'tools/apply/access/master-session.ts',
     'tools/apply/tasks/manifest-objects.ts',
@@ -91,6 +102,7 @@ it('the library loads no module that opens connections or starts processes', () 
     [
       ...startProcesses.map((path) => `${path}: node:child_process`),
       ...usePorts.map((path) => `${path}: node:net`),
+      `${PROXY}: node:http`,
     ].sort(),
   );
 });

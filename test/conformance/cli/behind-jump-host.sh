@@ -17,7 +17,7 @@ if [ -n "${OWN_TUNNEL-}" ]; then
 fi
 ip netns exec operator "${@:2}"
 for _ in {1..300}; do
-  pgrep -f '^ssh -N -D' > /dev/null || exit 0
+  pgrep -f '^ssh -N -M' > /dev/null || exit 0
   sleep 0.1
 done
-pgrep -af '^ssh -N -D' >&2
+pgrep -af '^ssh -N -M' >&2

@@ -95,7 +95,7 @@ describeConformance('kvorum apply behind a jump host', { judges: [...apiServerJu
     // All processes here are those of the test's own PID namespace.
     toy.on(
       'status',
-      `[ -e broken ] || { touch broken; kill "$(pgrep -f '^ssh -N -D')"; sleep 1; }; kubectl get configmap one`,
+      `[ -e broken ] || { touch broken; kill "$(pgrep -f '^ssh -N -M')"; sleep 1; }; kubectl get configmap one`,
     );
     expect(await apply({}, 60)).toMatchObject({ code: 0, stderr: '' });
     toy.on('status', 'kubectl get configmap one');

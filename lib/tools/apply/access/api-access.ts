@@ -5,6 +5,7 @@ import { delimiter, join, resolve } from 'node:path';
 import type { ClusterRecord } from '../../../changes/lock/cluster-record';
 import { toPrintable } from '../../../core/errors/printable';
 import { quoteBashWord } from '../../../core/output/bash-word';
+import { stringAt } from '../../../core/schema/fields-at';
 import { IDENTITY_VARIABLE } from '../../../runbooks/script/identity';
 import { hasAddress } from '../../accept/running-state';
 import { cloudPrefix, masterAddresses } from '../../kubeconfig/api-addresses';
@@ -17,6 +18,7 @@ import type { TextSink } from '../../system/text-sink';
 import type { ClusterOutput } from '../cluster-output';
 import { commandLine } from '../tasks/command-line';
 import { runCommand } from '../tasks/run-command';
+import type { ApiProxy } from './api-proxy';
 import { ApiTunnel } from './api-tunnel';
 import { compareFacts, compareNodes, compareNodesByPlatform } from './compare-cluster';
 import type { ClusterNode, LiveCluster } from './live-cluster';
@@ -213,7 +215,7 @@ export class ApiAccess {
 
   /** @param hasOtherFile Whether the existing kubeconfig leads to another cluster. */
   private async fetch(hasOtherFile: boolean): Promise<LiveCluster> {
-    const { content } = fetchKubeconfig(this.cluster, { server: this.server, proxy: this.tunnel?.url }, this.out);
+    const { content } = fetchKubeconfig(this.cluster, { server: this.server, proxy: this.tunnel?.proxy.url }, this.out);
     const drafts = mkdtempSync(join(tmpdir(), 'kvorum-kubeconfig-'));
     try {
       writeKubeconfig(join(drafts, 'config'), content);
@@ -246,7 +248,7 @@ export class ApiAccess {
   private async read(kubeconfig: string, named: string | undefined): Promise<LiveCluster> {
     this.tunnelledCluster = undefined;
     this.use(kubeconfig, named);
-    const tunnelled = this.tunnel && (await readClusterEntry(this.tunnel.url));
+    const tunnelled = this.tunnel && (await readClusterEntry(this.tunnel.proxy));
     const current = await runCommand(commandLine(['kubectl', 'config', 'current-context']));
     const context = current.status === 0 ? current.stdout.trim() : undefined;
     const readThrough = (cluster: object | undefined): Promise<LiveCluster> => {
@@ -336,10 +338,11 @@ export class ApiAccess {
 }
 
 /** The cluster entry of the current context, with a proxy unless it has its own. Undefined if there is no such entry. */
-async function readClusterEntry(proxy: string): Promise<object | undefined> {
+async function readClusterEntry(proxy: ApiProxy): Promise<object | undefined> {
   const view = ['kubectl', 'config', 'view', '--minify', '--flatten', '--output', 'jsonpath={.clusters[0]}'];
   const { status, stdout } = await runCommand(commandLine(view));
   if (status !== 0) return undefined;
   const { name, cluster } = JSON.parse(stdout) as { readonly name: string; readonly cluster: object };
-  return { name, cluster: { 'proxy-url': proxy, ...cluster } };
+  proxy.allow(stringAt(cluster, 'server') ?? '');
+  return { name, cluster: { 'proxy-url': proxy.url, ...cluster } };
 }

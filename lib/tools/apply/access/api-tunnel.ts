@@ -1,22 +1,25 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import type { AddressInfo } from 'node:net';
-import { createServer } from 'node:net';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 
-import { API_SERVER_PORT, masterAddresses, sshTarget } from '../../kubeconfig/api-addresses';
+import { API_SERVER_PORT, apiAddresses, masterAddresses, sshTarget } from '../../kubeconfig/api-addresses';
 import type { SynthesizedCluster } from '../../project/deployed-clusters';
 import { readKnownMachines } from '../../project/known-machines';
 import { CommandError } from '../../system/errors';
 import { isListening } from '../../system/listening';
 import { gatewayCommand, jumpHostCommand } from '../../system/ssh';
 import { lastLines, pause } from '../tasks/run-command';
+import { ApiProxy } from './api-proxy';
 import source from './api-tunnel.sh';
 
-const LOOPBACK = '127.0.0.1';
 const RECONNECT_MS = 2000;
 
-/** A SOCKS proxy through the program's jump host or a master in a cloud, for an API that this machine cannot reach. */
+/**
+ * A way through the program's jump host or a master in a cloud, for an API that this machine cannot reach. ssh opens no
+ * port: its login is shared through a socket in a private folder.
+ */
 export class ApiTunnel {
   /**
    * Opens a tunnel that outlasts changes of the masters: to the jump host, or to whichever master answers.
@@ -36,7 +39,12 @@ export class ApiTunnel {
       return undefined;
     const answers = await Promise.all(masters.map((address) => isListening(address, API_SERVER_PORT)));
     if (answers.includes(true)) return undefined;
-    const tunnel = new ApiTunnel(() => ofJumpHost ?? gatewayCommand(target) ?? first, await freePort());
+    const socket = join(mkdtempSync(join(tmpdir(), 'kvorum-')), 'ssh');
+    // Without the shared login, ssh must fail instead of connecting to the host that is named only as a formality.
+    const shared = ['-F', '/dev/null', '-o', 'ProxyCommand=false', '-S', socket, 'tunnel', '-W'];
+    const proxy = await ApiProxy.start([first[0]!, ...shared]);
+    for (const { server } of apiAddresses(cluster.wanted, masters)) proxy.allow(server);
+    const tunnel = new ApiTunnel(() => ofJumpHost ?? gatewayCommand(target) ?? first, socket, proxy);
     await tunnel.waitUntilOpen();
     return tunnel;
   }
@@ -47,32 +55,24 @@ export class ApiTunnel {
 
   private constructor(
     private readonly findCommand: () => readonly string[],
-    private readonly port: number,
+    private readonly socket: string,
+    public readonly proxy: ApiProxy,
   ) {
     this.child = this.start();
   }
 
-  /** The URL for `proxy-url` of a kubeconfig. */
-  public get url(): string {
-    return `socks5://${LOOPBACK}:${this.port}`;
-  }
-
   public close(): void {
     this.state = 'closed';
+    this.proxy.close();
     this.child.stdin.end();
+    rmSync(dirname(this.socket), { recursive: true, force: true });
   }
 
   private start(): ChildProcessWithoutNullStreams {
     const [program = '', ...options] = this.findCommand();
-    const forward = [
-      '-N',
-      '-D',
-      `${LOOPBACK}:${this.port}`,
-      '-o',
-      'ExitOnForwardFailure=yes',
-      '-o',
-      'ControlPath=none',
-    ];
+    const forward = ['-N', '-M', '-S', this.socket, '-o', 'ControlPersist=no'];
+    // A killed ssh leaves its socket.
+    rmSync(this.socket, { force: true });
     // In a group of its own, Ctrl-C does not close the tunnel before the running step has exited.
     const child = spawn('bash', ['-c', source, 'kvorum', program, ...forward, ...options], {
       env: process.env,
@@ -90,10 +90,11 @@ export class ApiTunnel {
     return child;
   }
 
-  /** ssh listens once it has logged in, and has its own time limit for that. */
+  /** ssh creates its socket once it has logged in, and has its own time limit for that. */
   private async waitUntilOpen(): Promise<void> {
-    for (let attempt = 0; !(await isListening(LOOPBACK, this.port)); attempt++) {
+    for (let attempt = 0; !existsSync(this.socket); attempt++) {
       if (this.state === 'closed') {
+        this.close();
         throw new CommandError(
           `cannot open a tunnel through the jump host: ${lastLines({ output: this.output }, 1).trim()}`,
         );
@@ -102,12 +103,4 @@ export class ApiTunnel {
     }
     this.state = 'open';
   }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, LOOPBACK);
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
 }
