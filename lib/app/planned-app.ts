@@ -13,6 +13,9 @@ export const PLAN_OUTPUT = 'KVORUM_PLAN_OUTPUT';
 /** The environment variable with which `kvorum accept --from-cluster` requests a plan as if there were no lock. */
 export const PLAN_WITHOUT_LOCK = 'KVORUM_PLAN_WITHOUT_LOCK';
 
+/** The environment variable in which `kvorum apply` passes the values that charts generate, as JSON by cluster. */
+export const PLAN_GENERATED = 'KVORUM_PLAN_GENERATED';
+
 /** The file that contains a `PlannedApp`. */
 export const PLANNED_APP = 'app.json';
 
@@ -30,6 +33,8 @@ export interface PlannedApp {
   readonly steps?: readonly StepPhase[];
   /** The constructs that write its objects. Left out if no output is written. */
   readonly constructs?: readonly ObjectConstruct[];
+  /** The paths of the charts that belong to no cluster, and have objects. */
+  readonly outsideCharts: readonly string[];
   /** The codes of its errors. */
   readonly errors: readonly string[];
 }
@@ -41,6 +46,12 @@ export interface ObjectConstruct {
   readonly namespace: string | undefined;
   readonly name: string;
   readonly path: string;
+  /** The path of the construct that has created it. The objects of a Helm chart share it. */
+  readonly source: string;
+  /** Whether that construct reads finished manifests, as `Helm`, `Include` and `Manifests` do. */
+  readonly isRendered: boolean;
+  /** The object with placeholders. Left out if it has no secret. */
+  readonly redacted?: unknown;
 }
 
 /** The environment variable with which `kvorum diff` also requests the objects. */

@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import type { KvorumError } from '../core';
@@ -11,6 +12,7 @@ import { markedClusterOf } from '../topology/cluster-mark';
 import { wantedDriftAt } from './drift';
 import type { ObjectConstruct, PlannedApp, PlannedObjects } from './planned-app';
 import { PLANNED_APP, PLANNED_OBJECTS } from './planned-app';
+import { sourceOf } from './synth/lists';
 import type { RenderedChart } from './synth/manifests';
 import type { PendingFile } from './synth/pending-file';
 import { writeError } from './writer/writer';
@@ -49,6 +51,7 @@ export function reportPlan(
     folders: { manifests: app.outdir, terraform: app.terraformOutdir },
     steps,
     constructs,
+    outsideCharts: listOutsideCharts(files),
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
   const records = files.filter((file) => file.folder === 'files' && PLANNED_FILE.test(file.path));
@@ -77,6 +80,13 @@ export function reportPlan(
   }
 }
 
+function listOutsideCharts(files: readonly PendingFile[]): readonly string[] {
+  const charts = new Set(files.flatMap(({ kind, sources }) => (kind === 'manifest' ? sources : [])));
+  const hasObjects = (chart: IConstruct): boolean =>
+    chart.node.findAll().some((one) => ApiObject.isApiObject(one) && one.chart === chart);
+  return [...charts].filter((chart) => !markedClusterOf(chart) && hasObjects(chart)).map(({ node }) => node.path);
+}
+
 /** The objects of an app and its acknowledged drift, by cluster. */
 export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]): readonly PlannedObjects[] {
   const parts = new Map<string | undefined, PlannedObjects>();
@@ -96,14 +106,22 @@ export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]
 /** The construct of each object, so that the command can say where an object comes from. */
 export function listObjectConstructs(charts: readonly RenderedChart[]): readonly ObjectConstruct[] {
   return charts.flatMap(({ chart, documents }) =>
-    documents.map(({ object = chart, manifest }) => ({
+    documents.map(({ object = chart, manifest, secrets }) => ({
       cluster: markedClusterOf(object)?.node.path,
       kind: stringAt(manifest, 'kind') ?? '',
       namespace: stringAt(manifest, 'metadata', 'namespace'),
       name: stringAt(manifest, 'metadata', 'name') ?? '',
       path: object.node.path,
+      source: sourceOf(object).node.path,
+      isRendered: readsManifests(sourceOf(object)),
+      ...(secrets.length > 0 && { redacted: manifest }),
     })),
   );
+}
+
+/** `Helm` and `Include` may come from another copy of cdk8s, and `Manifests` is in a higher module. */
+function readsManifests(source: IConstruct): boolean {
+  return !Chart.isChart(source) && ('apiObjects' in source || ('objects' in source && 'find' in source));
 }
 
 /** A program may start other programs, which number their apps concurrently. */

@@ -79,4 +79,14 @@ export const CLUSTER = {
     fix: "create the cluster in a ClusterApp; if its files have no secrets, you can instead call OutputFiles.write(app, 'kvorum.out') after app.synth()",
     source: 'kvorum',
   }),
+  missesReleaseNamespace: defineFinding('cluster', {
+    code: 'KV2520',
+    level: 'warning',
+    title: 'objects of a Helm chart miss the namespace of its release',
+    explanation:
+      '`namespace` of `Helm` only tells the templates the namespace. Objects whose templates do not name it get the ' +
+      'namespace of the cdk8s Chart, or else that of the kube context.',
+    fix: 'put `Helm` into a Chart with the same `namespace`; acknowledge this if the kinds have no namespace',
+    source: 'kvorum',
+  }),
 } as const;

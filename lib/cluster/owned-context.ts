@@ -4,6 +4,7 @@ import type { Construct, IConstruct } from 'constructs';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { pathOf } from '../core/construct-path';
 import { KvorumError, raise } from '../core/errors/error';
+import { omitSpentHooks } from '../core/output/helm-hooks';
 import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import { markCluster, markMember, unmarkCluster } from '../topology/cluster-mark';
@@ -11,6 +12,8 @@ import type { Host } from '../topology/host';
 import type { Replicas } from '../topology/quorum';
 import { mastersOf } from '../topology/quorum';
 import { CLUSTER } from './codes';
+import { watchHelmNamespaces } from './helm-namespaces';
+import { findSpentHooks } from './installed-charts';
 
 /** The context of a cluster. It tracks everything that was created for the cluster, and removes it if the cluster is rejected. */
 export class OwnedContext implements ClusterContext {
@@ -41,6 +44,8 @@ export class OwnedContext implements ClusterContext {
     const isNewest = chart.node.scope === this.root && !NUMBER.test(chart.node.id);
     this.before = isNewest ? undefined : new Set(this.root.node.children);
     markCluster(chart);
+    watchHelmNamespaces(chart);
+    omitSpentHooks(chart, () => findSpentHooks(this));
   }
 
   public secretsChart(): Chart {

@@ -1,15 +1,18 @@
 import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
+import type { GeneratedValues } from '../changes/lock/generated-values';
 import { withUnknown } from '../changes/lock/unknown-parts';
 import { LIBRARY_VERSION } from '../core/version';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
+import { generatedValuesOf } from './generated-values';
 import { importedObjects } from './imported-objects';
 import { OutputDigests } from './output-digests';
 import { recordedMachines } from './recorded-machines';
 import { digestsOfFiles, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 import { unsentObjects } from './unsent-objects';
+import { hideGeneratedValues } from './written-objects';
 
 /** The input for a cluster's record: a cluster whose strategies are bound. */
 export interface RecordedCluster {
@@ -33,6 +36,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
   const held = mergeHeldValues(descriptions);
   const fields = recordedFields(descriptions);
+  const generated = generatedValuesOf(context);
+  hideGeneratedValues(context.chart, generated);
   const objects = recordedObjects(context, held);
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
@@ -66,6 +71,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     },
     contents: withoutFields({ ...objects.contents, ...stacks.contents }, fields),
     ...(objects.secretObjects && { secretObjects: objects.secretObjects }),
+    ...listGenerated(generated, objects.objects),
     ...(network === undefined ? {} : { network }),
     unsent: unsentObjects(context, network, imported),
     ...(imported === undefined ? {} : { imported }),
@@ -94,6 +100,12 @@ export function recordedHosts({ hosts }: HostPlan): ClusterRecord['hosts'] {
 /** The fields that all strategies record. */
 export function recordedFields(descriptions: readonly ClusterDescription[]): ClusterRecord['fields'] {
   return Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
+}
+
+/** The lock may list objects that have left the program. */
+function listGenerated(all: GeneratedValues, objects: ClusterRecord['objects']): Pick<ClusterRecord, 'generated'> {
+  const entries = Object.entries(all).filter(([key]) => Object.hasOwn(objects, key));
+  return entries.length === 0 ? {} : { generated: Object.fromEntries(entries) };
 }
 
 /** Several strategies may hold something back for the same runbook. */

@@ -85,6 +85,7 @@ class PartialRecord {
       contents: this.contents(),
       secretObjects: this.takenList(before.secretObjects, after.secretObjects),
       leaked: this.takenList(before.leaked, after.leaked),
+      generated: this.generated(),
       network: this.network(),
       unsent: after.unsent,
       imported: after.imported,
@@ -194,6 +195,13 @@ class PartialRecord {
       );
     }
     return contents;
+  }
+
+  /** The paths go with the digest that leaves them out. */
+  private generated(): ClusterRecord['generated'] {
+    const { before, after } = this.records;
+    const generated = merge(before.generated ?? {}, after.generated ?? {}, (key) => this.isObjectTaken(key));
+    return Object.keys(generated).length === 0 ? undefined : generated;
   }
 
   private network(): ClusterRecord['network'] {

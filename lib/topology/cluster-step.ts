@@ -176,6 +176,8 @@ export interface ClusterStep {
    * A command that changes nothing, and lists what the step would write or delete on running hosts. `kvorum apply` shows
    * that before it asks. Each line has fields that are separated by tabs:
    * - `changed`, a host, the name of an item such as a file, and optionally the machine config entry that it belongs to.
+   * - `edited` or `guarded`, with the same fields, after a `changed` line: somebody has edited the item on the host, or
+   *   only a runbook may change it. `kvorum apply` then does not simply replace a secret in it.
    * - `unseen`, a host, and why it could not be compared. The exit code is still 0.
    * - `problem`, a host, and why the step must not run. `kvorum apply` then stops before its first step.
    *

@@ -30,6 +30,7 @@ it('reports the record of each cluster, and writes nothing into its own folders'
   program().synth();
   expect(pathsBelow(asked())).toEqual(['000001/app.json', '000001/prod/shape.json']);
   expect(aboutOf('000001')).toEqual({
+    outsideCharts: [],
     library: LIBRARY_VERSION,
     steps: [expect.objectContaining({ path: 'prod:apply' })],
     lock: join(folder(), 'kvorum.lock.json'),

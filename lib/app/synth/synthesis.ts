@@ -6,8 +6,12 @@ import { collectFindings, KvorumError } from '../../core';
 import { whileCollecting } from '../../core/errors/findings';
 import { reasonOf } from '../../core/errors/format';
 import { withProp } from '../../core/errors/given-props';
+import { isUnusedHook, spentHooksOf } from '../../core/output/helm-hooks';
+import { listItemsOf } from '../../core/output/list-items';
 import { renderingOrder, whileRendered } from '../../core/output/rendered';
+import { fieldAt } from '../../core/schema/fields-at';
 import { objectName } from '../../core/secrets/plain-secrets';
+import { markedClusters } from '../../topology/cluster-mark';
 import { APP } from '../codes';
 import { reportFile } from '../report';
 import type { OutputPlaces } from '../writer/output';
@@ -15,6 +19,7 @@ import { ConstructIndex } from './construct-index';
 import { Dependencies } from './dependencies';
 import { findDuplicateObjects, validatePath } from './duplicates';
 import { hidePlainSecrets } from './hidden-secrets';
+import { isUnpacked, unpackLists } from './lists';
 import type { RenderedChart } from './manifests';
 import { layOut } from './manifests';
 import { SynthOrder } from './order';
@@ -73,6 +78,7 @@ export function synthesize(app: App, options: SynthesisOptions, earlier: readonl
 
 function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): Synthesis {
   let tree = new ConstructIndex(app);
+  if (unpackLists(tree.objects())) tree = new ConstructIndex(app);
   const stacks = renderStacks(app, tree.stacks(), options.host, options.isCalledByCdktf);
   // References between stacks add constructs and dependencies.
   if (tree.stacks().length > 0) tree = new ConstructIndex(app);
@@ -87,7 +93,11 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
 
   return whileRendered(new Map<ApiObject | Chart, unknown>([...manifestsOf(tree, documents), ...overridden]), () => {
     const revisions = made.map((chart) => applyRevision(chart, markers));
-    const charts = revisions.map(({ rendered }) => rendered);
+    const spent = new Set<unknown>(markedClusters(app).flatMap(spentHooksOf));
+    const charts = revisions.map(({ rendered }) => ({
+      ...rendered,
+      documents: rendered.documents.filter(({ object }) => !spent.has(object)),
+    }));
     const { type, extension, encryptionSecret } = options;
     const layout = { type, extension, encryptionSecret, numbered: dependencies.betweenCharts };
     const files = toPendingFiles(tree.constructs);
@@ -162,7 +172,7 @@ function renderAll(
     const made = new Map<ApiObject, RenderedDocument | undefined>();
     const marked = new Map<ApiObject, unknown>();
     whileRendered(marked, () => {
-      for (const object of renderingOrder(tree.objects())) {
+      for (const object of renderingOrder(tree.objects().filter((one) => !isUnpacked(one)))) {
         const document = renderer.render(object);
         made.set(object, document);
         marked.set(object, document?.marked);
@@ -171,14 +181,16 @@ function renderAll(
     const documents = new Map<ApiObject, RenderedDocument>();
     for (const object of tree.objects()) {
       const document = made.get(object);
-      if (document !== undefined) documents.set(object, hidePlainSecrets(document, object, markers));
+      if (document === undefined || isUnusedHook(document.manifest)) continue;
+      documents.set(object, hidePlainSecrets(document, object, markers));
     }
     const overridden = new Map<Chart, readonly unknown[]>();
     const rendered = charts.map((number): RenderedChart => {
       const chart = tree.at(number) as Chart;
-      const own = order.objects(number).map((i) => documents.get(tree.objectAt(i)));
+      const objects = order.objects(number).map((i) => tree.objectAt(i));
+      const own = objects.map((object) => documents.get(object));
       const ofChart = renderer.chart(chart);
-      const custom = ofChart && hideSecretsOfChart(chart, ofChart, own, markers);
+      const custom = ofChart && hideSecretsOfChart(chart, writtenDocuments(ofChart, objects), own, markers);
       if (custom !== undefined)
         overridden.set(
           chart,
@@ -201,7 +213,15 @@ function hideSecretsOfChart(
   return documents.map((one) => hidePlainSecrets(one, objects.get(objectName(one.manifest)) ?? chart, markers));
 }
 
-/** The manifest of each object as rules see it; undefined for those that cannot be rendered. */
+/** A chart that overrides `toJson` gets a List together with the constructs of its items, and may add Lists itself. */
+function writtenDocuments(custom: readonly RenderedDocument[], objects: readonly ApiObject[]): RenderedDocument[] {
+  const lists = new Set<unknown>(objects.filter(isUnpacked).map(({ name }) => name));
+  const isRepeated = (manifest: unknown): boolean =>
+    lists.has(fieldAt(manifest, 'metadata', 'name')) && listItemsOf(manifest) !== undefined;
+  return custom.filter(({ manifest }) => !isUnusedHook(manifest) && !isRepeated(manifest));
+}
+
+/** The manifest of each object as rules see it; undefined for those that cannot be rendered, or are not written. */
 function manifestsOf(
   tree: ConstructIndex,
   documents: ReadonlyMap<ApiObject, RenderedDocument>,

@@ -125,6 +125,12 @@ function deliveryOfRemoval(key: string, { before, after }: Records): RowDelivery
   if ([live, formatKey({ kind, name })].some(isSameObject)) {
     return { delivery: 'none', note: `the program still has it in the namespace ${namespace}` };
   }
+  const isList =
+    kind === 'List' || (kind.endsWith('List') && Object.keys(before.contents?.[key] ?? {}).includes('items'));
+  if (isList)
+    return { delivery: 'none', note: 'a List is not an object of the cluster: its items have their own rows' };
+  if (name.endsWith('*'))
+    return { delivery: 'none', note: 'its name was generated: delete the earlier copies yourself' };
   if (isPreexisting(before, key)) return { delivery: 'none', note: 'it stays in the cluster: apply did not create it' };
   const options = namespace === undefined ? [] : ['--namespace', namespace];
   return { delivery: 'deletion', command: ['kubectl', 'delete', kind.toLowerCase(), name, ...options] };

@@ -159,6 +159,13 @@ export interface ClusterRecord {
    */
   readonly leaked?: readonly string[];
   /**
+   * The paths of the values that a chart generates in each run, by object. The digests do not include these values.
+   * `kvorum apply` finds them, and the synth copies this list from the lock.
+   *
+   * @default - none are known
+   */
+  readonly generated?: Readonly<Record<string, readonly string[]>>;
+  /**
    * The objects of the Pod network, each with digests of its contents. A manifest in the hosts' image is `file/PATH`.
    * They are separate from `objects`, because GitOps does not deliver them.
    *
@@ -279,6 +286,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   contents: optional(map(map(json()))),
   secretObjects: optional(list(text())),
   leaked: optional(list(text())),
+  generated: optional(map(list(text()))),
   network: optional(map(map(json()))),
   unsent: optional(list(text())),
   imported: optional(list(text())),

@@ -280,7 +280,7 @@ export const COMMANDS = {
     summary: 'make a cluster match the program, and record that in the lock',
     details:
       'It runs the program, shows the plan and the commands, checks the tools, hosts and kube context, and asks. Then it runs the steps and ' +
-      'runbooks in order, and ends with `kvorum status`. It deletes no object. If it is interrupted, run it again.',
+      'runbooks in order, and ends with `kvorum status`. It deletes no object, except for the earlier Job of a Helm hook. If it is interrupted, run it again.',
     options: {
       yes: {
         type: 'boolean',
@@ -295,11 +295,16 @@ export const COMMANDS = {
       },
       'overwrite-edits': {
         type: 'boolean',
-        description: 'without asking, overwrite objects that apply has never sent, and create imported ones',
+        description:
+          'without asking, overwrite objects that apply has never sent and secrets that were changed in the cluster, and create imported objects',
+      },
+      'replace-credentials': {
+        type: 'boolean',
+        description: 'without asking, send a new password of a backup repository or a new SSH key of the nodes',
       },
       'all-steps': {
         type: 'boolean',
-        description: 'also run the steps for which the plan has no row, as after changing a secret',
+        description: 'also run the steps for which the plan has no row, which undoes manual edits',
       },
       adopt: { type: 'boolean', description: 'record a running cluster that is not in the lock, without asking' },
       done: { type: 'string', multiple: true, value: 'STEP', description: 'a step that a person has done' },

@@ -5,6 +5,8 @@ import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-rele
 import type { ApplyOptions } from '../../tools/apply/apply-run';
 import { ApplyRun } from '../../tools/apply/apply-run';
 import { changeCluster } from '../../tools/apply/change-cluster';
+import { ChartHooks } from '../../tools/apply/charts/chart-hooks';
+import { findGenerated } from '../../tools/apply/charts/find-generated';
 import type { ClusterOutput } from '../../tools/apply/cluster-output';
 import { idOf, synthesizeAgain, synthesizeCluster } from '../../tools/apply/cluster-output';
 import { createOrAdopt, describeCreation } from '../../tools/apply/creation/create-cluster';
@@ -12,6 +14,7 @@ import { reportStatus } from '../../tools/apply/health';
 import { Journal } from '../../tools/apply/journal';
 import { describeOpenRows, describeSkippedRows, recordWorkOfPeople } from '../../tools/apply/record/open-rows';
 import { describeUnsent, describeWithheld, isWithheldIn } from '../../tools/apply/review/first-deliveries';
+import { describeOutsideCharts } from '../../tools/apply/review/outside-charts';
 import { describePreparations } from '../../tools/apply/review/preparation';
 import { plannedCaDelivery } from '../../tools/apply/review/renewed-ca';
 import { plannedRollback, rejectAbandonedRuns } from '../../tools/apply/review/unfinished-changes';
@@ -50,12 +53,16 @@ export async function apply(
   const seconds = parseTimeout(values.timeout);
   const waitSeconds = values.wait === undefined ? undefined : parseTimeout(values.wait, '--wait');
   const program = requireProgram(values.app);
-  const cluster = await synthesizeCluster(program, seconds, name, err);
+  const first = await synthesizeCluster(program, seconds, name, err);
+  const { cluster, synthesize } = await findGenerated(first, (env) =>
+    synthesizeAgain({ ...program, env: { ...program.env, ...env } }, seconds, first.name, err),
+  );
   const options: ApplyOptions = {
     ...downgradeConsent(values),
     yes: values.yes === true,
     adopts: values.adopt === true,
     overwritesEdits: values['overwrite-edits'] === true,
+    replacesCredentials: values['replace-credentials'] === true,
     skipsManifests: values['skip-manifests'] === true,
     skipsServerCheck: values['skip-server-check'] === true,
     runsAll: values['all-steps'] === true,
@@ -65,12 +72,14 @@ export async function apply(
     waitSeconds,
     ask,
     invocation: invocationOf(['apply', ...positionals], values, name),
-    synthesize: () => synthesizeAgain(program, seconds, cluster.name, err),
+    synthesize,
   };
   if (!options.skipsManifests) rejectSharedFiles(cluster);
   if (values['dry-run'] === true) {
     rejectNewerLock(Lock.read(cluster.lockPath), cluster.lockPath, options);
-    printableSink(out).write(describeRun(cluster, options, styleOf(out)));
+    printableSink(out).write(
+      describeRun(cluster, options, styleOf(out)) + describeOutsideCharts(cluster.outsideCharts),
+    );
     const doubt = describeCopiedLock(cluster);
     if (doubt !== undefined) err.write(`warning: ${doubt}\n`);
     return EXIT.ok;
@@ -95,6 +104,7 @@ async function applyCluster(run: ApplyRun): Promise<number> {
   const skipped = rows.filter((row) => run.skippedHosts.holdsUp(row));
   const open = rows.filter((row) => !skipped.includes(row) && (row.delivery === 'deletion' || !isWithheld(row)));
   run.log.write(describeOpenRows(name, open) + describeSkippedRows(skipped) + describeWithheld(run.firstDeliveries));
+  run.log.write(describeOutsideCharts(run.cluster.outsideCharts));
   if (outcome === 'created' || outcome === 'edited')
     run.log.write(`${name} is running.${run.api.describeKubeconfig()}\n`);
   if (status !== 0) return exitCodeOfStatus(status);
@@ -111,7 +121,7 @@ function describeRun(cluster: ClusterOutput, options: ApplyOptions, style: Termi
   const preparations = found.filter((preparation) => preparation !== undefined);
   const undelivered = ['deletion', 'person', ...(options.ask === undefined ? ['interactive'] : [])];
   const manual = cluster.rows.filter(({ delivery }) => undelivered.includes(delivery));
-  const steps = describeSteps(cluster, schedule(cluster, { ...options, unfinished }));
+  const steps = describeSteps(cluster, schedule(new ChartHooks(cluster).select(cluster), { ...options, unfinished }));
   return (
     (preparations.length === 0 ? '' : `${describePreparations(cluster, preparations)}\n`) +
     describePlan(cluster, steps !== '' || preparations.length > 0, style) +

@@ -7,6 +7,7 @@ import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
 import { describeChange, describeEffect, formatRows } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isWithin } from '../../changes/lock/contents';
+import { chartEventsIn } from '../../changes/lock/generated-values';
 import { Lock } from '../../changes/lock/lock';
 import { normalizeKey } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
@@ -57,16 +58,19 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
     const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
-    const manifests = parts.flatMap((part) => part.manifests);
     const progress = new Progress();
     const kubectl = new Kubectl(values.context, callSeconds);
     const [cluster] = apps.flatMap((app) => findRecordedCluster(app, positionals[0]) ?? []);
     if (cluster !== undefined) checkIdentity(cluster, kubectl, err);
+    const { generated } = cluster?.wanted ?? {};
+    // A hook is sent only with a change of its chart, and may be gone once it has run.
+    const eventsOf = chartEventsIn(generated);
+    const manifests = parts.flatMap((part) => part.manifests).filter((manifest) => eventsOf(manifest) === undefined);
     // `apply` does not send the objects outside the cluster, so they follow the context.
     const own = parts.flatMap((part) => (part.cluster === undefined ? [] : part.manifests));
     const { namespaces, warnings } = (cluster && placeObjects(own, cluster.record, kubectl)) ?? {};
     if (warnings) printableSink(err).write(warnings);
-    const options = { kubectl, asksServer: values.server === true, progress, namespaces };
+    const options = { kubectl, asksServer: values.server === true, progress, namespaces, generated };
     const found = progress.during(() => findDifferences(manifests, options));
     const groups = cluster && comparePermanentGroups(own, { before: cluster.record, after: cluster.wanted }, kubectl);
     if (groups?.warnings) printableSink(err).write(groups.warnings);

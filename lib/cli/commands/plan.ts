@@ -6,6 +6,7 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { runbooksIn } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
 import { PLAIN, styleOf } from '../../core/terminal/style';
+import { describeOutsideCharts } from '../../tools/apply/review/outside-charts';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import {
   compareWithLock,
@@ -79,6 +80,7 @@ async function planOfProgram(
 ): Promise<number> {
   const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
     const apps = appsOf(planned, values.lock);
+    err.write(describeOutsideCharts(planned.flatMap(({ outsideCharts }) => outsideCharts)));
     if (values.json !== true) showNewClusters(apps, positionals, values, out);
     return { compared: compareApps(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
   });

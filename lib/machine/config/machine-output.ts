@@ -8,6 +8,7 @@ import type { MachineEntries } from '../entries/entries';
 import { buildConfig } from '../entries/entries-config';
 import { withoutMountPoints } from '../installer/disks';
 import { renderInstaller } from '../installer/installer-script';
+import { renderSecretEntries } from '../installer/secret-entries';
 import { renderButane } from './butane-text';
 import type { LastTranspiled } from './last-transpiled';
 import type { MachineOs } from './machine-os';
@@ -76,9 +77,13 @@ export class MachineOutput {
   /** The installer script of the config. */
   public installer(hasOwnUserData: boolean): string | SecretValue {
     const { os, entries } = this.source;
+    const shown = (): ButaneConfig => buildConfig(entries, os, ({ placeholder }) => placeholder);
     return withSecrets(
       (reveal) => buildConfig(entries, os, reveal),
-      (config) => renderInstaller(withoutMountPoints(config), this.comment(), hasOwnUserData),
+      (config, isShown) => {
+        const notes = isShown ? [] : renderSecretEntries(config, shown());
+        return renderInstaller(withoutMountPoints(config), this.comment(), hasOwnUserData, notes);
+      },
     );
   }
 

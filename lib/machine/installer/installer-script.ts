@@ -35,8 +35,14 @@ const UNITS = '/etc/systemd/system';
  *
  * @param title One line for the comment at the top.
  * @param hasOwnUserData Whether cloud-init has created the host's first users from this config.
+ * @param notes Comments for programs that read the script.
  */
-export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserData: boolean): string {
+export function renderInstaller(
+  config: ButaneConfig,
+  title: string,
+  hasOwnUserData: boolean,
+  notes: readonly string[] = [],
+): string {
   const { files = [], directories = [], links = [] } = config.storage ?? {};
   const units = config.systemd?.units ?? [];
   const { packages, downloads, alternatives, proxy, privatePaths, imageArchives } = readRequests(files);
@@ -47,6 +53,7 @@ export function renderInstaller(config: ButaneConfig, title: string, hasOwnUserD
     units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
   const hasDownloadLists = files.some(({ path }) => path === DOWNLOAD_SCRIPT);
   const lines = [
+    ...notes,
     ...(proxy === undefined ? [] : [renderProxy(proxy)]),
     `has_own_user_data=${hasOwnUserData}`,
     bashArray('packages', packages),

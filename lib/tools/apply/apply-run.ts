@@ -35,8 +35,10 @@ export interface ApplyOptions extends DowngradeConsent {
   readonly yes: boolean;
   /** Whether to record a running cluster that is not in the lock, without asking. */
   readonly adopts: boolean;
-  /** Whether a first delivery may overwrite an object that differs, without asking. */
+  /** Whether to overwrite, without asking, an object that was never sent and a secret that was changed in the cluster. */
   readonly overwritesEdits: boolean;
+  /** Whether to send a new password of a backup repository, or a new SSH key of the nodes, without asking. */
+  readonly replacesCredentials: boolean;
   readonly skipsManifests: boolean;
   /** Whether to send changed objects without a server-side dry run. */
   readonly skipsServerCheck: boolean;
@@ -62,6 +64,7 @@ export const NO_CHOICES: Omit<ApplyOptions, 'invocation' | 'synthesize'> = {
   allowsDowngrade: false,
   adopts: false,
   overwritesEdits: false,
+  replacesCredentials: false,
   skipsManifests: false,
   skipsServerCheck: false,
   runsAll: false,
@@ -160,8 +163,8 @@ export class ApplyRun {
     return this.options.ask?.(question, 'no', ['yes', 'no']) === 'yes';
   }
 
-  /** Asks for the consent to a first delivery. `--overwrite-edits` gives it, and `--yes` does not. */
-  public allowsFirstDelivery(question: string): boolean {
+  /** Asks for the consent to overwrite what others may have edited. `--overwrite-edits` gives it, and `--yes` does not. */
+  public allowsOverwriting(question: string): boolean {
     return this.options.overwritesEdits || (!this.options.yes && this.agrees(question));
   }
 

@@ -5,6 +5,7 @@ import type { Row } from '../../changes/target';
 import { archiveJournal } from '../accept/accept-changes';
 import { CommandError } from '../system/errors';
 import type { ApplyRun } from './apply-run';
+import { KeptValues } from './charts/keep-generated';
 import { reportStatus, withStatusTask } from './health';
 import { isNewlyTracked } from './record/newly-tracked';
 import {
@@ -33,7 +34,8 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Promise<void> {
   const { options, journal } = run;
-  const { planned, preparations, repeated, isRecordBehind, secret, platform, survey } = await reviewChange(run, checks);
+  const review = await reviewChange(run, checks);
+  const { planned, preparations, repeated, isRecordBehind, secret, platform, survey, hooks, secrets } = review;
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
     run.confirm();
@@ -61,6 +63,8 @@ export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Prom
   // Once the cluster has the lock's record, only the journal knows that it has lost something.
   if (repeated.length > 0) journal.set('todo', ...repeated);
   else if (isRecordBehind || isNewRelease) await storeInCluster(run);
+  hooks?.begin(keysOf(allTasks(planned)));
+  await secrets?.begin();
   if (runbook !== undefined) {
     await runTasks(run, [...first, runbook.task]);
     await run.api.checkConnection();
@@ -74,8 +78,12 @@ export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Prom
     archiveJournal(join(run.cluster.folder, 'runbooks', `${runbook.task.id}.journal`));
     await run.synthesize();
     if (platform !== undefined) run.cluster = platform.reviseManifests(run.cluster);
+    const { cluster } = new KeptValues(run, run.cluster, run.cluster.deployed?.namespaces);
+    run.cluster = hooks?.select(cluster, keysOf(first)) ?? cluster;
   }
-  await deliver(run, runbook === undefined ? planned.last : selectTasks(run.cluster, run.selection));
+  const last = runbook === undefined ? planned.last : selectTasks(run.cluster, run.selection);
+  await deliver(run, last);
+  await secrets?.finish([...first, ...last]);
   if (repeated.length > 0) await storeInCluster(run);
 }
 

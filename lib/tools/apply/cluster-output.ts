@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
+import type { ObjectConstruct } from '../../app/planned-app';
 import type { Phase } from '../../app/synth/phases';
 import type { StepPhase } from '../../app/synth/step-phases';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import type { GeneratedValues } from '../../changes/lock/generated-values';
 import { Lock } from '../../changes/lock/lock';
 import { formatKey } from '../../changes/lock/object-keys';
 import type { ObjectOrigins } from '../../changes/lock/object-origins';
@@ -28,6 +30,18 @@ export interface ManifestFile {
   readonly isServerSide?: boolean;
   /** The objects to send instead of the whole file. They are not encrypted. */
   readonly selected?: readonly ClusterObject[];
+  /** The keys of the objects that are deleted before they are sent. */
+  readonly replaced?: ReadonlySet<string>;
+}
+
+/** What differs between two runs of a program. */
+export interface Generated {
+  /** Unlike the lock, it also has the paths of secrets. */
+  readonly values: GeneratedValues;
+  /** The values that only differ because they contain other ones, such as a URL with a password: `KEY PATH`. */
+  readonly derived: ReadonlySet<string>;
+  /** The keys of the objects that could not be decrypted. */
+  readonly unread: ReadonlySet<string>;
 }
 
 /** A cluster as a synth has just written it. All paths are relative to the project. */
@@ -42,10 +56,14 @@ export interface ClusterOutput extends SynthesizedCluster {
   readonly steps: readonly StepPhase[];
   /** Its manifest files that also have objects of another cluster. */
   readonly sharedFiles: readonly string[];
+  /** The paths of the charts of its app that belong to no cluster. */
+  readonly outsideCharts: readonly string[];
+  /** The constructs that write its objects, by key. An object that comes from a file has none. */
+  readonly constructs: ReadonlyMap<string, ObjectConstruct>;
+  /** Undefined unless two runs of the program have been compared. */
+  readonly generated?: Generated;
   /** The path of a file that a step names. */
   pathOf(file: string): string;
-  /** The path of the construct that writes an object. Undefined if the object comes from a file. */
-  constructOf(key: string): string | undefined;
   /** The files that a step applies, in order. */
   manifestsOf(step: StepPhase): readonly ManifestFile[];
 }
@@ -169,7 +187,8 @@ export function readOutput({ name, wanted }: SynthesizedCluster, app: AppPlan): 
     steps: ownSteps,
     sharedFiles: [...new Set(ownSteps.flatMap(filesOf))].filter((file) => ofOthers.has(file)).map(pathOf),
     pathOf,
-    constructOf: (key) => app.constructs?.find((one) => one.cluster === name && formatKey(one) === key)?.path,
+    outsideCharts: app.outsideCharts,
+    constructs: new Map(app.constructs?.filter(({ cluster }) => cluster === name).map((one) => [formatKey(one), one])),
     manifestsOf: (step) => [...new Set(filesOf(step))].map((file) => manifests.get(file)!),
   };
 }

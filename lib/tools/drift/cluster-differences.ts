@@ -1,5 +1,7 @@
 import { sortByUrgency } from '../../changes/change';
 import { isWithin, valuesIn } from '../../changes/lock/contents';
+import type { GeneratedValues } from '../../changes/lock/generated-values';
+import { withLiveValues } from '../../changes/lock/generated-values';
 import { keyOfObject } from '../../changes/lock/object-keys';
 import type { DraftRow, RowStart } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
@@ -47,6 +49,8 @@ export interface CompareOptions {
   readonly asksServer: boolean;
   readonly progress: Progress;
   readonly namespaces: Namespaces | undefined;
+  /** The values that an apply leaves as they are in the cluster. */
+  readonly generated?: GeneratedValues | undefined;
 }
 
 const UNKNOWN_KIND = {
@@ -62,7 +66,7 @@ const UNKNOWN_KIND = {
  */
 export function findDifferences(
   written: readonly ClusterObject[],
-  { kubectl, asksServer, progress, namespaces }: CompareOptions,
+  { kubectl, asksServer, progress, namespaces, generated = {} }: CompareOptions,
 ): Differences {
   const changes: DraftRow[] = [];
   const addedByHand: AddedField[] = [];
@@ -88,7 +92,7 @@ export function findDifferences(
     else if (failure?.cause === 'forbidden') unseen.push({ ...start, reason: withoutName(failure.reason) });
     else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
     else {
-      const applied = tried ?? predictAppliedObject(live, manifest);
+      const applied = withLiveValues(tried ?? predictAppliedObject(live, manifest), live, generated[key]);
       changes.push(...driftedFields(key, manifest, live, applied));
       addedByHand.push(...findAddedFields(key, manifest, live, applied));
       if (hasSecrets(manifest)) withSecrets.push(start.subject);

@@ -72,8 +72,8 @@ function indexByNamespace(objects: readonly ClusterObject[]): ReadonlyMap<string
 
 /** Includes the API version, so that the server converts the object to the form that the program writes. */
 export function resourceOf({ apiVersion, kind }: ClusterObject): string {
-  // The lock has no API version for an object that has left the program.
-  if (typeof apiVersion !== 'string') return String(kind).toLowerCase();
+  // The lock has no API version for an object that has left the program, and the core group has only one.
+  if (typeof apiVersion !== 'string' || apiVersion === 'v1') return String(kind).toLowerCase();
   const [version, group = ''] = apiVersion.split('/').reverse();
   return `${String(kind)}.${version}.${group}`;
 }

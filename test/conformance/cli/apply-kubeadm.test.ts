@@ -106,6 +106,48 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
   });
   afterEach(() => cluster.reset());
 
+  describe('a secret in a file', () => {
+    const differs = (text: string) =>
+      ['m0', 'w1', 'w2'].forEach((name) => toy.write(`hosts/${ADDRESSES[name as Name]}.diff`, text));
+
+    beforeEach(async () => {
+      toy.edit({ token: true });
+      toy.write('token', 'first-token');
+      differs('/etc/token\n');
+      expect(await apply()).toMatchObject({ code: 0 });
+    });
+
+    it('is delivered when its value changes, and a stale copy needs --overwrite-edits', async () => {
+      expect(await apply()).toMatchObject({ code: 0, installed: [] });
+      toy.write('token', 'second-token');
+      const rotated = await apply();
+      expect(rotated).toMatchObject({ code: 0, installed: ['m0', 'w1', 'w2'], out: saying('~ host w1  /etc/token') });
+      expect(rotated.out + toy.read(LOCK)).not.toMatch(/second-token|[0-9a-f]{32}/);
+
+      toy.write('token', 'first-token');
+      expect(await apply()).toMatchObject({ code: 2, installed: [], out: saying('has an earlier value') });
+      toy.edit({ motd: 'hello' });
+      expect(await apply()).toMatchObject({ code: 1, installed: [], err: saying('add --overwrite-edits') });
+      expect(await apply('--overwrite-edits')).toMatchObject({ code: 0, installed: ['m0', 'w1', 'w2'] });
+    });
+
+    it('stays on a host on which somebody has changed it', async () => {
+      toy.write('token', 'second-token');
+      toy.write(`hosts/${ADDRESSES.w2}.edited`, '/etc/token\n');
+      expect(await apply()).toMatchObject({ code: 2, installed: [], out: saying('w2  /etc/token was changed') });
+    });
+
+    it('reaches a worker that was down with the next apply', async () => {
+      await powerOff();
+      toy.write('token', 'second-token');
+      expect(await apply()).toMatchObject({ installed: ['m0', 'w2'], out: saying('host could not be compared') });
+      await powerOn('w1');
+      differs('');
+      toy.write(`hosts/${ADDRESSES.w1}.diff`, '/etc/token\n');
+      expect(await apply()).toMatchObject({ code: 0, installed: ['w1'] });
+    });
+  });
+
   it('reverts an unfinished host update from a checkout that has no journal, once', async () => {
     await interruptAndRevert();
     rmSync(toy.at(JOURNAL));

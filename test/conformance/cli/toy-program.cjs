@@ -1,7 +1,7 @@
 // A program whose steps only note that they ran. `wish.json` has what the tests edit.
 const { readFileSync } = require('node:fs');
-const { ApiObject, YamlOutputType } = require('cdk8s');
-const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue, SopsEncryption } = require('kvorum');
+const { ApiObject, Chart, Helm, YamlOutputType } = require('cdk8s');
+const { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue, SopsEncryption } = require('kvorum');
 
 const wish = JSON.parse(readFileSync('wish.json', 'utf8'));
 const { replicas = 1, size = 1, maps = { one: 'a' }, secret, manual = false, clusters = ['toy'] } = wish;
@@ -18,6 +18,13 @@ const distribution = {
     for (const [name, value] of Object.entries(maps)) object('ConfigMap', name, { data: { value } });
     if (secret) object('Secret', 'word', { ...secret, stringData: { word: SecretValue.fromEnv('WORD') } });
     if (wish.secretMap) object('ConfigMap', 'greeting', { data: { value: SecretValue.fromEnv('WORD') } });
+    if (wish.backup) object('Secret', 'backup', { stringData: { RESTIC_PASSWORD: SecretValue.fromEnv('RESTIC') } });
+    if (wish.helm) {
+      const shop = new Chart(chart, 'shop', { namespace: 'shop' });
+      new ApiObject(shop, 'namespace', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });
+      for (const name of ['login', 'tls']) Findings.of(shop).acknowledge(`KV1111:Secret/shop/${name}`, 'it is new');
+      new Helm(shop, 'store', { namespace: 'shop', helmFlags: ['--kube-version', '1.34.3'], ...wish.helm });
+    }
     return {
       steps: [
         step('machines', {
@@ -58,4 +65,5 @@ for (const name of clusters) {
   const infrastructure = new ExistingHosts({ masters: own });
   new MultiMasterCluster(app, name, { replicas, distribution, infrastructure, login: wish.login });
 }
+if (wish.hasOutsideChart) new ApiObject(new Chart(app, 'extras'), 'map', { apiVersion: 'v1', kind: 'ConfigMap' });
 app.synth();

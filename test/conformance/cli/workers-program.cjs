@@ -2,12 +2,14 @@
 const { readdirSync, writeFileSync } = require('node:fs');
 const { basename } = require('node:path');
 
-const { ClusterApp, ExistingHosts, MultiMasterCluster } = require('kvorum');
+const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } = require('kvorum');
 const { NodeLocalEndpoint } = require('kvorum/balancer');
 const k = require('kvorum/kubeadm');
 const { MachineOs } = require('kvorum/machine');
 
-const { version = '1.34.3', workers = [1, 2], motd, zone, ...props } = require(`${process.cwd()}/wish.json`);
+const { version = '1.34.3', workers = [1, 2], motd, token, zone, ...props } = require(`${process.cwd()}/wish.json`);
+
+const file = (name, contents) => ({ name, bind: (machine) => machine.addFile({ path: `/etc/${name}`, contents }) });
 
 const app = new ClusterApp();
 new MultiMasterCluster(app, 'toy', {
@@ -22,7 +24,7 @@ new MultiMasterCluster(app, 'toy', {
     os: MachineOs.debian({ release: '13' }),
     masters: [{ name: 'm0', address: '192.0.2.1' }],
     workers: workers.map((i) => ({ name: `w${i}`, address: `192.0.2.1${i}`, zone })),
-    parts: motd ? [{ name: 'motd', bind: (machine) => machine.addFile({ path: '/etc/motd', contents: motd }) }] : [],
+    parts: [...(motd ? [file('motd', motd)] : []), ...(token ? [file('token', SecretValue.fromFile('token'))] : [])],
   }),
   endpoint: new NodeLocalEndpoint({ port: 7445 }),
 });

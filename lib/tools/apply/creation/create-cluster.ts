@@ -8,6 +8,8 @@ import type { MasterStates } from '../access/master-locks';
 import { describeUnreachable } from '../access/master-locks';
 import { waitForMasters } from '../access/wait-for-masters';
 import type { ApplyRun } from '../apply-run';
+import { ChartHooks } from '../charts/chart-hooks';
+import { KeptValues } from '../charts/keep-generated';
 import type { ClusterOutput } from '../cluster-output';
 import { withStatusTask } from '../health';
 import { OriginSurvey } from '../origins/origin-survey';
@@ -16,6 +18,7 @@ import { describeApplied } from '../record/applied-record';
 import { recordCluster, storeInCluster } from '../record/record-changes';
 import { compareLiveObjects, unplannedChanges } from '../review/live-changes';
 import type { PlatformChecks } from '../review/platform-review';
+import { recordFirstSecrets } from '../secrets/secret-review';
 import { manifestCommands } from '../tasks/manifest-commands';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import { formatTasks, runTasks } from '../tasks/run-tasks';
@@ -59,7 +62,7 @@ function creationTasks(cluster: ClusterOutput, skipsManifests: boolean): readonl
 /** What `apply` does with a cluster that is not in the lock. */
 export function describeCreation(cluster: ClusterOutput, skipsManifests: boolean): string {
   const { name, lockPath, wanted } = cluster;
-  const tasks = creationTasks(cluster, skipsManifests);
+  const tasks = creationTasks(new ChartHooks(cluster).select(cluster), skipsManifests);
   if (!tasks.some(({ creates }) => creates)) {
     return `${name} is not in ${lockPath}, and the program has no step that creates it. It can only be adopted.\n`;
   }
@@ -114,6 +117,7 @@ async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly T
   creation.save();
 
   let origins: ObjectOrigins = {};
+  const sent: Task[] = [];
   await runTasks(run, tasks, {
     before: async (task) => {
       // Hosts that form the cluster when they boot cannot be asked before.
@@ -131,7 +135,9 @@ async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly T
       const survey = new OriginSurvey(run, withOrigins(cluster.wanted, origins), objectsOf([task]));
       log.write(survey.describe(keysOf([task])));
       survey.takeOver(keysOf([task]), (found) => (origins = found));
-      return manifestCommands(task.manifests, origins.namespaces);
+      const revised = withLiveState(run, task, origins);
+      sent.push(revised);
+      return manifestCommands(revised.manifests, origins.namespaces);
     },
   });
   const created = withOrigins(creation.result(tasks), origins);
@@ -142,7 +148,17 @@ async function create(run: ApplyRun, platform: PlatformChecks, tasks: readonly T
   creation.remove();
   await locks.mark('created');
   await storeInCluster(run);
+  await recordFirstSecrets(run, sent);
   return creation.edits.length > 0 && compareClusters(record, cluster.wanted).length > 0 ? 'edited' : 'created';
+}
+
+/** An interrupted creation may have sent generated values and hooks already. */
+function withLiveState(run: ApplyRun, task: Task, { namespaces }: ObjectOrigins): Task {
+  const kept = new KeptValues(run, run.cluster, namespaces);
+  stopOnProblems(kept.problems(keysOf([task])));
+  const hooks = new ChartHooks(kept.cluster, { kubectl: run.kubectl, namespaces, journal: run.journal });
+  run.log.write(hooks.describe(keysOf([task])));
+  return tasksOf(hooks.select(kept.cluster)).find(({ id }) => id === task.id)!;
 }
 
 /** Whether the data on the masters comes from a run that was interrupted, here or on another machine. */

@@ -4,16 +4,15 @@ import type { ObjectOrigins } from '../../../changes/lock/object-origins';
 import { objectKeysOf } from '../../../changes/lock/object-origins';
 import { startObjectRow } from '../../../changes/target';
 import { hasOtherCreator, wasDelivered } from '../../drift/field-owners';
-import { readLiveObjects } from '../../drift/live-objects';
 import type { Placement } from '../../drift/object-namespaces';
-import { inNamespace, placeObjects } from '../../drift/object-namespaces';
+import { placeObjects } from '../../drift/object-namespaces';
 import type { ClusterObject } from '../../system/kubectl';
-import { Progress } from '../../system/progress';
 import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import { undeliveredKeys } from '../cluster-output';
 import { keysOf } from '../tasks/manifest-objects';
 import { tasksOf } from '../tasks/tasks';
+import { readPlacedObjects } from './placed-objects';
 import { saveObjects } from './saved-objects';
 
 /** Finds out where the objects of a run belong, and which of them somebody else has created. */
@@ -120,10 +119,8 @@ export class OriginSurvey {
   }
 
   private read(manifests: readonly ClusterObject[]): ReadonlyMap<string, ClusterObject | undefined> {
-    const placed = manifests.map((manifest) => inNamespace(manifest, this.placement.namespaces));
-    const progress = new Progress();
-    const live = progress.during(() => readLiveObjects(placed, this.run.kubectl, progress));
-    return new Map(manifests.map((manifest, i) => [keyOfObject(manifest), live.get(placed[i]!)!.object]));
+    const live = readPlacedObjects(manifests, this.placement.namespaces, this.run.kubectl);
+    return new Map([...live].map(([key, { object }]) => [key, object]));
   }
 
   private liveKey(key: string): string {

@@ -6,6 +6,8 @@ import { stringAt } from '../../../core/schema/fields-at';
 import { LIBRARY_VERSION } from '../../../core/version';
 import { CommandError } from '../../system/errors';
 import type { ClusterObject, Kubectl } from '../../system/kubectl';
+import type { PlacedValue } from '../secrets/secret-history';
+import { SecretHistory } from '../secrets/secret-history';
 
 /** What a cluster remembers of its last apply. */
 export interface AppliedRecord {
@@ -25,6 +27,7 @@ const NAME = 'kvorum-applied';
 /** The name of the Secret, for messages. */
 export const APPLIED_SECRET = `the Secret ${NAMESPACE}/${NAME}`;
 const UNFINISHED_STEP = 'unfinished-step';
+const HISTORY = 'secret-history.json.gz';
 /** A Secret holds 1 MiB, which is this many characters of base64, less some room for its other values. */
 const MAX_PACKED_LENGTH = 1_390_000;
 const MAX_UNPACKED_BYTES = 2 ** 27;
@@ -47,11 +50,15 @@ export class AppliedSecret {
   /** The release that stored the record. It has its own key, because an older one may be unable to read the rest. */
   public readonly release: string | undefined;
 
+  /** The values that the program's secrets have had in the cluster. */
+  public readonly history: SecretHistory;
+
   private constructor(
     private readonly kubectl: Kubectl,
     private readonly secret: ClusterObject | undefined,
   ) {
     this.applied = secret && parseSecret(secret);
+    this.history = SecretHistory.unpack(stringAt(secret, 'data', HISTORY) ?? '');
     this.unfinishedStep = valueOf(secret, UNFINISHED_STEP) || undefined;
     this.release = valueOf(secret, 'release') || undefined;
   }
@@ -71,7 +78,8 @@ export class AppliedSecret {
   }: AppliedRecord & { readonly record: ClusterRecord }): boolean {
     const packed = packRecord(record);
     const keys = encode(secretObjects.join('\n'));
-    const fits = packed.length + keys.length <= MAX_PACKED_LENGTH;
+    const history = stringAt(this.secret, 'data', HISTORY) ?? '';
+    const fits = packed.length + keys.length + history.length <= MAX_PACKED_LENGTH;
     this.update({
       revision: encode(String(revision.number)),
       ids: encode(revision.ids.join(' ')),
@@ -91,6 +99,16 @@ export class AppliedSecret {
    */
   public writeUnfinishedStep(id: string | undefined): void {
     if (this.applied !== undefined && id !== this.unfinishedStep) this.update({ [UNFINISHED_STEP]: id && encode(id) });
+  }
+
+  /**
+   * Adds the current values of secrets to `history`.
+   *
+   * @throws CommandError as `write`.
+   */
+  public writeSecrets(values: readonly PlacedValue[]): void {
+    const history = this.history.with(values);
+    if (history !== this.history) this.update({ [HISTORY]: history.pack() });
   }
 
   /** @param data The values to change, in base64. An undefined one is removed. */

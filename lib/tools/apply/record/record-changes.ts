@@ -18,6 +18,7 @@ import type { ClusterOutput } from '../cluster-output';
 import { undeliveredKeys } from '../cluster-output';
 import { problemOf } from '../preflight';
 import { listSecretObjects } from '../review/live-changes';
+import type { PlacedValue } from '../secrets/secret-history';
 import type { Task } from '../tasks/tasks';
 import type { AppliedSecret } from './applied-record';
 import { APPLIED_SECRET, describeApplied } from './applied-record';
@@ -146,6 +147,11 @@ export async function storeInCluster(run: ApplyRun): Promise<void> {
 export async function recordHostUpdate(run: ApplyRun, task: Task, state: 'todo' | 'done'): Promise<void> {
   if (run.cluster.deployed === undefined || task.delivers !== 'host update' || task.listChanges === undefined) return;
   await updateSecret(run, (secret) => secret.writeUnfinishedStep(state === 'todo' ? task.id : undefined));
+}
+
+/** Notes in the cluster which values its secrets have now. */
+export async function recordSecrets(run: ApplyRun, values: readonly PlacedValue[]): Promise<void> {
+  if (values.length > 0) await updateSecret(run, (secret) => secret.writeSecrets(values));
 }
 
 /** A failure is only a warning. */

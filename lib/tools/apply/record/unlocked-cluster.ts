@@ -38,7 +38,8 @@ export function planWithoutLock(
       steps: [],
       sharedFiles: [],
       pathOf: String,
-      constructOf: () => undefined,
+      outsideCharts: [],
+      constructs: new Map(),
       manifestsOf: () => [],
     };
     return { name, wanted, folder, output: app.output, lockPath, deployed, ...noSteps };

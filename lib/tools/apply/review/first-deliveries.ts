@@ -85,7 +85,7 @@ function mayOverwrite(run: ApplyRun, key: string, changes: readonly DraftRow[] |
       ? `${start} could not be compared.\n`
       : section(`${start} may have been edited by hand (cluster -> program):`, formatRows(changes, run.log.style)),
   );
-  if (run.allowsFirstDelivery(`Overwrite ${subject}?`)) return true;
+  if (run.allowsOverwriting(`Overwrite ${subject}?`)) return true;
   run.log.write('It stays as it is. Copy the edits into the program, or run apply with --overwrite-edits.\n');
   return false;
 }

@@ -37,7 +37,7 @@ export function approveImported(
     ];
     const title = `apply needs your consent for ${objects} (cluster -> program; \`kvorum diff\` shows all):`;
     run.log.write(section(title, shortened(lines)) + RISK);
-    return run.allowsFirstDelivery(`Send ${objects}?`) ? members : [];
+    return run.allowsOverwriting(`Send ${objects}?`) ? members : [];
   });
   if (approved.length < keys.length) run.log.write(ADVICE);
   return new Set(approved);

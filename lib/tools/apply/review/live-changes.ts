@@ -1,7 +1,6 @@
 import { formatRows } from '../../../changes/change-report';
 import { isSame } from '../../../changes/lock/lock-text';
 import { keyOfObject, normalizeKey } from '../../../changes/lock/object-keys';
-import { entryDigest } from '../../../changes/rows/machine-configs';
 import type { DraftRow } from '../../../changes/target';
 import { targetId } from '../../../changes/target';
 import type { Differences } from '../../drift/cluster-differences';
@@ -10,18 +9,20 @@ import { Progress } from '../../system/progress';
 import { section } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
-import { undeliveredKeys } from '../cluster-output';
 import type { AppliedRecord } from '../record/applied-record';
+import { updatesHosts } from '../secrets/host-secrets';
 import { decrypted, isEncrypted, keysOf, objectsIn } from '../tasks/manifest-objects';
 import { objectTasks } from '../tasks/select-tasks';
 import type { Task } from '../tasks/tasks';
+import { tasksOf } from '../tasks/tasks';
 import type { HostChanges } from './host-changes';
+import { isPlannedEntry } from './host-changes';
 
 /** How the running cluster differs from the manifests that `apply` sends. */
 export interface LiveChanges extends Pick<Differences, 'changes' | 'unseen'> {
   /** The keys of the objects with secrets. Their changes may have real values, which must not be shown. */
   readonly secret: ReadonlySet<string>;
-  /** The keys of the objects that sops has encrypted, and that were not compared. */
+  /** The keys of the objects that sops cannot decrypt, and that were not compared. */
   readonly encrypted: readonly string[];
 }
 
@@ -35,10 +36,8 @@ export function compareLiveObjects(
   applied: AppliedRecord | undefined,
   skipsManifests = false,
 ): LiveChanges {
-  const unsent = undeliveredKeys(cluster);
-  // Only a first delivery depends on what is encrypted.
-  const files = [...new Set(objectTasks(cluster, skipsManifests).flatMap(({ manifests }) => manifests))].map((file) =>
-    objectsIn(file).some((object) => unsent.has(keyOfObject(object))) ? (decrypted(file) ?? file) : file,
+  const files = [...new Set(objectTasks(cluster, skipsManifests).flatMap(({ manifests }) => manifests))].map(
+    (file) => decrypted(file) ?? file,
   );
   const objects = files.filter((file) => !isEncrypted(file)).flatMap((file) => objectsIn(file));
   const namespaces = cluster.deployed?.namespaces;
@@ -93,15 +92,20 @@ function shows(row: DraftRow, change: DraftRow): boolean {
   );
 }
 
-/** Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared. */
+/**
+ * Describes what the tasks change in addition to the plan, what differs and stays so, and what was not compared.
+ *
+ * @param secrets The keys of the objects and host files that are already listed as changed secrets.
+ */
 export function describeLiveChanges(
   run: ApplyRun,
   live: LiveChanges,
   hosts: HostChanges,
   tasks: readonly Task[],
+  secrets: ReadonlySet<string>,
 ): string {
   const { cluster } = run;
-  const objects = unplannedChanges(live, cluster.rows);
+  const objects = unplannedChanges(live, cluster.rows).filter(({ target }) => !secrets.has(target.name));
   const sent = keysOf(tasks);
   const changing = formatRows(
     objects.filter(({ target }) => sent.has(target.name)),
@@ -111,7 +115,9 @@ export function describeLiveChanges(
     objects.filter(({ target }) => !sent.has(target.name)),
     run.log.style,
   );
-  const unplanned = hosts.changed.filter(({ host, name }) => !isPlannedEntry(cluster, host, name));
+  const unplanned = hosts.changed.filter(
+    ({ host, name }) => !isPlannedEntry(cluster, host, name) && !secrets.has(`host/${host} ${name}`),
+  );
   const files = [...Map.groupBy(unplanned, ({ host }) => host)].map(
     ([host, entries]) => `~ host ${host}  ${entries.map(({ name }) => name).join(', ')}`,
   );
@@ -123,22 +129,16 @@ export function describeLiveChanges(
       ...hosts.unseen
         .filter(({ host }) => Object.hasOwn(cluster.deployed!.hosts, host))
         .map(({ host, reason }) => `host ${host}: ${reason}`),
-      ...live.encrypted.map((key) => `${key.replace('/', ' ')}: sops has encrypted it`),
+      ...live.encrypted.map((key) => `${key.replace('/', ' ')}: sops cannot decrypt it`),
     ]),
-    tasks.length === 0 ? describeUncomparedSecrets(run, live) : '',
+    tasks.length === 0 ? describeUncomparedSecrets(run) : '',
   ].join('');
 }
 
-function isPlannedEntry({ deployed, wanted }: ClusterOutput, host: string, name: string): boolean {
-  const before = deployed?.machines;
-  return before !== undefined && entryDigest(before[name], host) !== entryDigest(wanted.machines?.[name], host);
-}
-
-function describeUncomparedSecrets({ cluster: { wanted }, options }: ApplyRun, live: LiveChanges): string {
-  const places = [
-    ...(options.skipsManifests || live.encrypted.length > 0 ? ['in objects'] : []),
-    ...(Object.keys(wanted.machines ?? {}).length > 0 ? ['on hosts'] : []),
-  ];
-  if (places.length === 0) return '';
-  return `Secret values ${places.join(' and ')} were not compared. If one has changed, use --all-steps.\n`;
+function describeUncomparedSecrets({ cluster, options }: ApplyRun): string {
+  const hasIgnition = Object.keys(cluster.wanted.machines ?? {}).length > 0 && !tasksOf(cluster).some(updatesHosts);
+  return [
+    options.skipsManifests ? 'Secret values in objects were not compared, because of --skip-manifests.\n' : '',
+    hasIgnition ? 'Secret values on hosts were not compared. A host gets a new one when it is reinstalled.\n' : '',
+  ].join('');
 }

@@ -87,7 +87,7 @@ function formatLines(lines: readonly NodeChange[]): readonly string[] {
 function mayOverwrite(run: ApplyRun, lines: readonly NodeChange[]): boolean {
   const title = 'apply has never set the labels and taints of these Nodes, which may have been edited by hand:';
   run.log.write(section(title, formatLines(lines)));
-  if (run.allowsFirstDelivery('Change these Nodes?')) return true;
+  if (run.allowsOverwriting('Change these Nodes?')) return true;
   run.log.write('They stay as they are. Describe them in the program, or run apply with --overwrite-edits.\n');
   return false;
 }

@@ -7,7 +7,8 @@ import { Progress } from '../../system/progress';
 import { section, shortened } from '../../system/section';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput, ManifestFile } from '../cluster-output';
-import { isServerSide } from '../tasks/manifest-commands';
+import { formatCommand } from '../tasks/command-line';
+import { deleteCommand, isServerSide } from '../tasks/manifest-commands';
 import { decrypted, objectsIn, objectsOf } from '../tasks/manifest-objects';
 import type { Task } from '../tasks/tasks';
 import type { LiveChanges } from './live-changes';
@@ -37,7 +38,7 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
   const sources = new Map(
     files.flatMap((file) =>
       objectsIn(file)
-        .filter((object) => changed.has(keyOfObject(object)))
+        .filter((object) => changed.has(keyOfObject(object)) && file.replaced?.has(keyOfObject(object)) !== true)
         .map((object) => [inNamespace(object, cluster.deployed?.namespaces), { file, key: keyOfObject(object) }]),
     ),
   );
@@ -56,6 +57,7 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
   const starting = objectsOf(resumed).filter((object) => !changed.has(keyOfObject(object)));
   const undecided: string[] = [];
   const problems: string[] = [];
+  const jobs: string[] = [];
   for (const [object, { failure }] of results) {
     if (failure === undefined) continue;
     const { key, file } = sources.get(object)!;
@@ -63,19 +65,24 @@ export function findRejectedObjects(run: ApplyRun, tasks: readonly Task[], live:
     const isSecret = live.secret.has(key) || containsSecret(object);
     const reason = isSecret ? hideValues(failure.reason, file) : failure.reason;
     const dependency = findDependency(object, failure, [...objects, ...starting]);
-    if (failure.cause === 'no verdict' || failure.cause === 'forbidden') undecided.push(`${subject}: ${reason}`);
+    const place = cluster.constructs.get(key)?.path ?? file.path;
+    if (object.kind === 'Job' && failure.reason.includes('field is immutable')) {
+      const fix = `Delete the earlier Job, and run the same command again:\n  ${formatCommand(deleteCommand(object))}`;
+      jobs.push(`${place}: the cluster rejects ${subject}, because a Job cannot be changed. ${fix}`);
+    } else if (failure.cause === 'no verdict' || failure.cause === 'forbidden') undecided.push(`${subject}: ${reason}`);
     else if (dependency)
       undecided.push(`${subject}: it may depend on ${startObjectRow(keyOfObject(dependency)).subject}`);
     else if (failure.cause === 'denied' && isScaledEarlier(cluster, tasks, key))
       undecided.push(`${subject}: it may depend on an earlier step`);
-    else problems.push(`${cluster.constructOf(key) ?? file.path}: the cluster rejects ${subject}: ${reason}`);
+    else problems.push(`${place}: the cluster rejects ${subject}: ${reason}`);
   }
   log.write(section('The dry run on the server could not check:', shortened(undecided)));
-  return problems.map((problem, i) =>
+  const rejected = problems.map((problem, i) =>
     i < problems.length - 1
       ? problem
       : `${problem}\nCorrect the program. If the dry run is wrong, add --skip-server-check`,
   );
+  return [...jobs, ...rejected];
 }
 
 /** Whether an object has a new number of nodes, which a step before the manifests provides. */

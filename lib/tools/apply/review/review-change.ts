@@ -1,3 +1,4 @@
+import { stableKeys } from '../../../changes/lock/generated-values';
 import type { DraftRow, Row } from '../../../changes/target';
 import { quorumOf } from '../../../topology/quorum';
 import { masterAddresses } from '../../kubeconfig/api-addresses';
@@ -5,20 +6,28 @@ import { WrongClusterError } from '../../kubeconfig/identity';
 import { CommandError } from '../../system/errors';
 import { describeUnreachable } from '../access/master-locks';
 import type { ApplyRun } from '../apply-run';
+import { ChartHooks, hookKeys } from '../charts/chart-hooks';
+import { KeptValues } from '../charts/keep-generated';
+import type { ClusterOutput } from '../cluster-output';
 import { assumeOrigins, undeliveredKeys } from '../cluster-output';
 import { healthProblems, isRisky } from '../health';
 import { OriginSurvey } from '../origins/origin-survey';
 import { failedChecks, missingPrograms, providesHosts, stopOnProblems } from '../preflight';
 import type { AppliedSecret } from '../record/applied-record';
 import { APPLIED_SECRET } from '../record/applied-record';
+import { updatesHosts } from '../secrets/host-secrets';
+import { SecretHistory } from '../secrets/secret-history';
+import { SecretReview } from '../secrets/secret-review';
 import { keysOf, objectsOf } from '../tasks/manifest-objects';
 import type { Schedule } from '../tasks/schedule';
 import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedule';
+import type { FirstDeliveries } from '../tasks/select-tasks';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
 import { openClosedAccess } from './closed-access';
 import { reviewFirstDeliveries } from './first-deliveries';
-import { findHostChanges } from './host-changes';
+import { hostComparer } from './host-changes';
+import type { LiveChanges } from './live-changes';
 import { compareLiveObjects, describeLiveChanges, narrowChanges } from './live-changes';
 import { findLostChanges, NOTHING_LOST } from './lost-changes';
 import { validateMasterCount } from './master-count';
@@ -46,6 +55,10 @@ export interface ReviewedChange {
   readonly platform?: PlatformReview;
   /** Undefined if the API does not answer. */
   readonly survey?: OriginSurvey;
+  /** Undefined if the API does not answer. */
+  readonly hooks?: ChartHooks;
+  /** Undefined if the API does not answer. */
+  readonly secrets?: SecretReview;
 }
 
 /**
@@ -106,12 +119,21 @@ async function reviewWithCluster(
     await run.synthesize();
     return reviewChange(run, checks);
   }
-  const senders = objectTasks(run.cluster, selection.skipsManifests);
-  const survey = new OriginSurvey(run, run.cluster.deployed!, objectsOf(senders));
-  const cluster = (run.cluster = platform.reviseManifests(assumeOrigins(run.cluster, survey.origins)));
+  const survey = new OriginSurvey(
+    run,
+    run.cluster.deployed!,
+    objectsOf(objectTasks(run.cluster, selection.skipsManifests)),
+  );
+  const { namespaces } = survey.origins;
+  const kept = new KeptValues(run, platform.reviseManifests(assumeOrigins(run.cluster, survey.origins)), namespaces);
+  const cluster = (run.cluster = kept.cluster);
+  const senders = objectTasks(cluster, selection.skipsManifests);
 
   // A runbook changes objects even if GitOps applies the manifests.
-  const live = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
+  const withHooks = compareLiveObjects(run, secret?.applied, selection.skipsManifests && ofPlan.runbook === undefined);
+  // A hook is not part of the cluster's state: it may be gone, or belong to an earlier version of its chart.
+  const ofHooks = hookKeys(cluster);
+  const live = narrowChanges(withHooks, (key) => !ofHooks.has(key));
   const offered = keysOf(senders);
   const unsent = undeliveredKeys(cluster);
   const sentBefore = narrowChanges(live, (key) => offered.has(key) && !unsent.has(key));
@@ -124,33 +146,53 @@ async function reviewWithCluster(
   const repeated = [...restoring, ...elsewhere];
   const hasFirstDeliveries = live.changes.some(({ target }) => unsent.has(target.name));
   const nodes = await findNodeChanges(run);
-  const hasWork = nodes.length > 0 || allTasks(ofPlan).length > 0 || repeated.length > 0 || hasFirstDeliveries;
+  const findHostChanges = hostComparer(run);
+  const secrets = await SecretReview.compare(run, {
+    history: secret?.history ?? SecretHistory.unpack(''),
+    senders,
+    live,
+    hooks: ofHooks,
+    updatesHosts: allTasks(ofPlan).some(updatesHosts) || elsewhere.length > 0,
+    findHostChanges,
+  });
+  const hasWork =
+    nodes.length + allTasks(ofPlan).length + repeated.length > 0 || hasFirstDeliveries || secrets.hasChanges;
   log.write(describePlan(cluster, hasWork, log.style) + lost.description);
   if (elsewhere.length > 0) log.write('Another checkout has left a host update unfinished. This run repeats it.\n');
-  run.firstDeliveries = reviewNodes(run, nodes, reviewFirstDeliveries(run, live));
-  const allowed = narrowChanges(live, (key) => !run.firstDeliveries.withheld.has(key));
+  const deliveries = secrets.decide(reviewNodes(run, nodes, reviewFirstDeliveries(run, live)));
+  const changed = findProgramChanges(cluster, withHooks, deliveries).intersection(offered);
+  const hooks = new ChartHooks(cluster, { kubectl: run.kubectl, namespaces, journal: run.journal, changed });
+  run.cluster = hooks.select(cluster);
+  run.firstDeliveries = { ...deliveries, approved: deliveries.approved.union(hooks.due) };
+  const allowed = narrowChanges(withHooks, (key) =>
+    ofHooks.has(key) ? hooks.due.has(key) : !deliveries.withheld.has(key),
+  );
   const { changes } = allowed;
   const planned = schedule(
-    cluster,
+    run.cluster,
     { ...run.selection, unfinished: [...selection.unfinished, ...repeated] },
     platform.defersManifests(changes),
   );
   const tasks = allTasks(planned);
-  const hosts = await log.during('comparing the files on the hosts', [], () => findHostChanges(run, tasks));
+  const hosts = await findHostChanges(tasks);
   const differences = describeLiveChanges(
     run,
-    narrowChanges(allowed, (key) => offered.has(key)),
+    narrowChanges(allowed, (key) => offered.has(key) && !ofHooks.has(key)),
     hosts,
     tasks,
+    secrets.replaced,
   );
   const sent = keysOf(tasks);
-  log.write(differences + survey.describe(sent) + describeSteps(cluster, planned));
+  log.write(secrets.describe() + differences + kept.describe(sent) + survey.describe(sent) + hooks.describe(sent));
+  log.write(describeSteps(cluster, planned));
 
   if (tasks.length > 0) {
     const made = changes.filter(({ target }) => planned.runbook !== undefined || sent.has(target.name));
     stopOnProblems([
       ...(allTasks(ofPlan).length === 0 ? await accessProblems(run, planned) : problems),
       ...hosts.problems,
+      ...secrets.problems(tasks),
+      ...kept.problems(sent),
       ...validateMasterCount(cluster, (await run.api.connect()).masters),
       ...checks.validate(cluster, made, run.kubectl),
       // What a runbook releases may be valid only after it.
@@ -161,7 +203,19 @@ async function reviewWithCluster(
   const { identity, revision } = cluster.deployed!;
   const isRecordBehind =
     identity === undefined || revision === undefined || revision.number !== secret?.applied?.revision.number;
-  return { planned, repeated, isRecordBehind, secret, platform, survey };
+  return { planned, repeated, isRecordBehind, secret, platform, survey, hooks, secrets };
+}
+
+/** The keys of the objects that the run changes because the program has changed, and not to undo an edit in the cluster. */
+function findProgramChanges(
+  { rows, generated }: ClusterOutput,
+  { changes, unseen, encrypted }: LiveChanges,
+  { approved, withheld }: FirstDeliveries,
+): ReadonlySet<string> {
+  const stableKey = stableKeys(generated?.values ?? {});
+  const planned = new Set(rows.map(({ target }) => target.name));
+  const differing = [...[...changes, ...unseen].map(({ target }) => target.name), ...encrypted];
+  return new Set(differing.filter((key) => !withheld.has(key) && (planned.has(stableKey(key)) || approved.has(key))));
 }
 
 /** @param problems Those that the checks of the plan have found, if they have run. */
@@ -204,7 +258,8 @@ async function riskProblems(
       property === undefined ? [] : { effect, delivery: 'manifest' as const },
     ),
   ];
-  const needsHealth = !isResumed && (options.runsAll || changes.some(isRisky));
+  const needsHealth =
+    !isResumed && (options.runsAll || run.firstDeliveries.hasHostSecrets === true || changes.some(isRisky));
   return needsHealth ? healthProblems(run) : [];
 }
 

@@ -1,4 +1,6 @@
+import { keyOfObject } from '../../../changes/lock/object-keys';
 import { isLarge } from '../../drift/applied-object';
+import { nameOf, namespaceOf } from '../../drift/live-objects';
 import type { Namespaces } from '../../drift/object-namespaces';
 import { inNamespace } from '../../drift/object-namespaces';
 import type { ClusterObject } from '../../system/kubectl';
@@ -13,8 +15,8 @@ const SERVER_SIDE = [...CLIENT_SIDE, '--server-side', '--force-conflicts'];
 const ESTABLISHED = ['kubectl', 'wait', '--for=condition=Established', '--timeout=2m'];
 
 /**
- * The commands that send files: Namespaces and CRDs first, then a wait for the CRDs, then each file in order. Objects
- * that fit are applied on the client side, because the other side would change who owns their fields.
+ * The commands that send files: Namespaces and CRDs first, then a wait for the CRDs, then the deletion of earlier hooks,
+ * then each file in order. Objects that fit are applied on the client side, because the other side would change who owns their fields.
  */
 export function manifestCommands(
   files: readonly ManifestFile[],
@@ -27,7 +29,17 @@ export function manifestCommands(
   const crds = readable.flatMap((file) => objectsIn(file).filter(isCrd));
   const names = crds.map(({ apiVersion, kind, metadata }) => ({ apiVersion, kind, metadata }));
   const wait = names.length === 0 ? [] : [withInput(ESTABLISHED, () => names, 'these CRDs')];
-  return [...first, ...wait, ...files.flatMap((file) => applyInNamespaces(file, namespaces))];
+  const deletions = files
+    .flatMap((file) => objectsIn(file).filter((object) => file.replaced?.has(keyOfObject(object))))
+    .map((object) => deleteCommand(inNamespace(object, namespaces)));
+  return [...first, ...wait, ...deletions, ...files.flatMap((file) => applyInNamespaces(file, namespaces))];
+}
+
+/** The command that deletes an object of a built-in kind, and waits until it is gone. */
+export function deleteCommand(object: ClusterObject): CommandLine {
+  const namespace = namespaceOf(object);
+  const options = [...(namespace === undefined ? [] : ['--namespace', namespace]), '--ignore-not-found'];
+  return commandLine(['kubectl', 'delete', String(object.kind).toLowerCase(), nameOf(object), ...options]);
 }
 
 /** With `--namespace`, kubectl would reject the objects of other namespaces, so the objects themselves get theirs. */

@@ -7,7 +7,7 @@ import { YamlError } from '../../../yaml/error';
 import { readObjects } from '../../../yaml/kubernetes/objects';
 import { CommandError } from '../../system/errors';
 import type { ClusterObject } from '../../system/kubectl';
-import type { ManifestFile } from '../cluster-output';
+import type { ClusterOutput, ManifestFile } from '../cluster-output';
 
 /** The keys of the objects that tasks send. */
 export function keysOf(tasks: readonly { readonly manifests: readonly ManifestFile[] }[]): ReadonlySet<string> {
@@ -56,6 +56,38 @@ export function selectObjects(file: ManifestFile, isSelected: (key: string) => b
   if (keys.every(isSelected)) return file;
   const readable = requireDecrypted(file);
   return { ...readable, selected: objectsIn(readable).filter((object) => isSelected(keyOfObject(object))) };
+}
+
+/** Some of the objects that tasks send, with their real values. Those that sops cannot decrypt are left out. */
+export function readableObjects(
+  tasks: readonly { readonly manifests: readonly ManifestFile[] }[],
+  isSelected: (key: string) => boolean,
+): readonly ClusterObject[] {
+  const select = (file: ManifestFile): readonly ClusterObject[] =>
+    objectsIn(file).filter((object) => isSelected(keyOfObject(object)));
+  const files = new Set(tasks.flatMap(({ manifests }) => manifests));
+  return [...files].flatMap((file) => (select(file).length === 0 ? [] : (decrypted(file) ?? []))).flatMap(select);
+}
+
+/**
+ * Changes some objects of a cluster before they are sent. A file that sops cannot decrypt stays as it is.
+ *
+ * @param revise Returns undefined to leave the object out.
+ */
+export function reviseObjects(
+  cluster: ClusterOutput,
+  isSelected: (key: string) => boolean,
+  revise: (object: ClusterObject) => ClusterObject | undefined,
+): ClusterOutput {
+  const reviseFile = onceFor((file: ManifestFile): ManifestFile => {
+    const readable = objectsIn(file).map(keyOfObject).some(isSelected) ? decrypted(file) : undefined;
+    if (readable === undefined) return file;
+    const selected = objectsIn(readable).flatMap<ClusterObject>((object) =>
+      isSelected(keyOfObject(object)) ? (revise(object) ?? []) : object,
+    );
+    return { ...readable, selected };
+  });
+  return { ...cluster, manifestsOf: (step) => cluster.manifestsOf(step).map(reviseFile) };
 }
 
 /**

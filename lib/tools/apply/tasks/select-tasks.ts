@@ -7,7 +7,7 @@ import { isInCloud, OPEN_ACCESS } from './cloud-commands';
 import type { Task } from './tasks';
 import { deliversObjects, narrowTask, tasksOf } from './tasks';
 
-/** What a run does with the objects that `apply` has never sent, by their keys. */
+/** What a run does with the objects that the plan does not decide about, by their keys: first deliveries, changed secrets and hooks. */
 export interface FirstDeliveries {
   /** The cluster has them as the program describes them. */
   readonly matching: ReadonlySet<string>;
@@ -19,6 +19,8 @@ export interface FirstDeliveries {
   readonly untouched: ReadonlySet<string>;
   /** The hosts whose Nodes get other labels or taints, without consent and with it. Undefined if they were not compared. */
   readonly nodes?: { readonly changed: readonly string[]; readonly overwritten: readonly string[] };
+  /** Whether the hosts are updated for a changed secret. */
+  readonly hasHostSecrets?: boolean;
 }
 
 export const NO_FIRST_DELIVERIES: FirstDeliveries = {
@@ -58,6 +60,7 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
   const { skipsManifests, runsAll, unfinished } = selection;
   const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
   if (hasUnfinishedStacks(cluster, unfinished)) deliveries.add('stack');
+  if (selection.firstDeliveries?.hasHostSecrets === true) deliveries.add('host update');
   const changedHosts = new Set(
     cluster.rows.flatMap(({ target, delivery }) =>
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),

@@ -24,6 +24,11 @@ export class SkippedHosts {
     this.unfinished = [...this.unfinished, ...ids];
   }
 
+  /** Whether a run here or in another checkout has left a step unfinished. */
+  public isUnfinished(id: string): boolean {
+    return this.unfinished.includes(id);
+  }
+
   /** Their names, as the last command that has tried all hosts has listed them. */
   public get names(): readonly string[] {
     const folder = process.env.KVORUM_RUN_FOLDER;
@@ -40,10 +45,10 @@ export class SkippedHosts {
 
   /**
    * Those for which a task may have had more to do than the plan shows. An interrupted run may have given them a change
-   * that has been reverted since, and new secret values have no row.
+   * that has been reverted since.
    */
   public withUnplannedWork({ id, listChanges }: Task): readonly string[] {
-    return listChanges !== undefined && (this.runsAll || this.unfinished.includes(id)) ? this.names : [];
+    return listChanges !== undefined && (this.runsAll || this.isUnfinished(id)) ? this.names : [];
   }
 
   /** A step's condition, without their Nodes. */
