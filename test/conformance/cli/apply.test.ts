@@ -199,15 +199,16 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       toy.edit({ maps: { one: 'a', two: 'a' }, secret: {}, secretMap: true });
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 0, out: expect.not.stringContaining('also') });
       await admin('patch configmap two -p {"data":{"value":"by-hand"}}');
-      const idle = await toy.kvorum('apply --yes', { WORD: 'hunter-3' });
+      const idle = await toy.kvorum('apply --yes');
       expect(idle.out).toMatch(/stay as they are without --all-steps.*\n.*default\/two/);
       toy.edit({ maps: { one: 'b', two: 'a' } });
       const { out } = await toy.kvorum('apply', { WORD: 'hunter-3' });
       expect(/also changes.*\n([^]*?)\n\n/.exec(out)![1]!.trim().split(/\n +/).sort()).toEqual([
-        '~ ConfigMap default/greeting',
         '~ ConfigMap default/two  data.value  by-hand -> a',
-        '~ Secret default/word',
       ]);
+      expect(out).toContain(
+        'delivered:\n  ~ Secret default/word  data.word\n  ~ ConfigMap default/greeting  data.value\n',
+      );
       toy.edit({ secretMap: false, maps: { greeting: 'plain' } });
       expect(await toy.kvorum('apply --dry-run')).toMatchObject(SUCCESS);
       expect(await toy.kvorum('accept')).toMatchObject(SUCCESS);
@@ -378,7 +379,9 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
       const key = execFileSync(judge('age-keygen'), { encoding: 'utf8', stdio: 'pipe' });
       toy.edit({ secret: {}, recipients: key.match(/age1\w+/) });
       expect(await toy.kvorum('apply --yes', { SOPS_AGE_KEY: key })).toMatchObject(SUCCESS);
-      expect((await toy.kvorum('apply')).out).toMatch(/nothing changes[^]*Secret values in objects were not compared/);
+      expect((await toy.kvorum('apply')).out).toMatch(
+        /nothing changes[^]*Secret default\/word: sops cannot decrypt it/,
+      );
       expect(toy.read('dist/toy-secrets.sops.k8s.yaml')).toContain('ENC[');
       expect(atob(await admin('get secret word -o jsonpath={.data.word}'))).toBe('hunter-2-hunter');
     });

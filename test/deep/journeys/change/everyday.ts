@@ -51,7 +51,7 @@ export function makeChanges(journey: Journey, step: Step): void {
     const output = await journey.reader.type('cd ../colleague\nnpx kvorum apply --yes || echo "exit code $?"');
     expect(output).toMatch(/is stale[^]*would have undone[^]*worker-1[^]*Pull first[^]*exit code 1/);
     const idle = await journey.reader.type('cd ../colleague\ngit pull --quiet\nnpx kvorum apply');
-    expect(idle).toMatch(/nothing changes\s+Secret values on hosts were not compared/);
+    expect(idle).toContain('nothing changes');
   });
 
   step('the second checkout adds an add-on in one run', async () => {
