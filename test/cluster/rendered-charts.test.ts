@@ -95,8 +95,10 @@ describe('hooks', () => {
   it('are left out of a Pod network, too', () => {
     const chart = new Chart(new App(), 'network');
     SOURCES.Include!(chart, stream(HOOKS));
-    const { text } = ClusterNetwork.chart(chart, { podSubnet: '10.244.0.0/16' });
-    expect([text?.includes('never-sent-'), text?.includes('setup')]).toEqual([false, true]);
+    const options = { podSubnet: '10.244.0.0/16' };
+    for (const { text } of [ClusterNetwork.chart(chart, options), ClusterNetwork.manifest(stream(HOOKS), options)]) {
+      expect([text?.includes('never-sent-'), text?.includes('setup')]).toEqual([false, true]);
+    }
   });
 
   it('that run at the installation are written until the lock has their chart, without a row in the plan', () => {

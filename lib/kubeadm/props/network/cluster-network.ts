@@ -13,7 +13,7 @@ import { CLUSTER } from '../../facts/codes/cluster';
 import type { FlannelOptions } from './flannel';
 import { FLANNEL_DEFAULTS, FLANNEL_OPTIONS, renderFlannel } from './flannel';
 import { manifestProblem } from './manifest';
-import { renderNetworkChart } from './network-chart';
+import { renderNetworkChart, withoutUnusedHooks } from './network-chart';
 
 /** Options of `ClusterNetwork.manifest` and `ClusterNetwork.chart`. */
 export interface ClusterNetworkOptions {
@@ -79,7 +79,7 @@ export class ClusterNetwork {
         problem(CLUSTER.otherPodSubnet, 'podSubnet', 'podSubnet differs from the Pod network in the manifest', more),
       ]);
     }
-    return new ClusterNetwork(podSubnet, undefined, manifest);
+    return new ClusterNetwork(podSubnet, undefined, withoutUnusedHooks(manifest));
   }
 
   /**
