@@ -1,6 +1,6 @@
 /** A planted secret is in no output that `git add -A` takes, and in no message, whichever way it enters the program. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ApiObject, Chart, Helm, Include, JsonPatch } from 'cdk8s';
@@ -12,7 +12,7 @@ import { kvorum } from '../cli/kvorum';
 import { stream } from '../existing/samples';
 import type { Secret } from '../existing/secrets/planted';
 import { leaksIn, plant } from '../existing/secrets/planted';
-import { freshFolder, textsBelow } from '../support/folders';
+import { freshFolder, newFolder, removeFolder, textsBelow } from '../support/folders';
 import { AT_LENGTH, randomNumbers } from '../support/seed';
 import type { Addition } from './secret-project';
 import { SecretProject } from './secret-project';
@@ -76,10 +76,17 @@ const PROJECTS: Readonly<Record<string, () => string>> = {
   },
 };
 
+const template = newFolder();
+beforeAll(() => {
+  expect(kvorum('init', join(template, 'prod'), '--distribution', 'deckhouse', '--yes')).toMatchObject({ code: 0 });
+  // The archive of the library is large, and is not output.
+  removeFolder(join(template, 'prod/vendor'));
+});
+afterAll(() => removeFolder(template));
+
 function initProject(): string {
-  const project = join(folder(), 'prod');
-  expect(kvorum('init', project, '--distribution', 'deckhouse', '--yes')).toMatchObject({ code: 0 });
-  return project;
+  cpSync(join(template, 'prod'), folder(), { recursive: true });
+  return folder();
 }
 
 /** The content of everything that `git add -A` takes, without the rules of the user or the machine. */
@@ -90,8 +97,7 @@ function addAll({ folder: cwd }: SecretProject): readonly string[] {
   git('add', '-A');
   const paths = git('ls-files', '-z').split('\0').slice(0, -1);
   expect(paths).toContain('kvorum.lock.json');
-  // The archive of the library is large, and is not output.
-  return paths.filter((path) => !path.startsWith('vendor/')).map((path) => readFileSync(join(cwd, path), 'utf8'));
+  return paths.map((path) => readFileSync(join(cwd, path), 'utf8'));
 }
 
 function expectNoLeak(project: SecretProject, secrets: readonly Secret[]): void {
