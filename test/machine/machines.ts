@@ -5,7 +5,7 @@ import type { ButaneConfig, ButaneFile, ButaneUnit, IMachinePart, MachineConfigP
 import { findingsOf } from '../support/findings';
 
 /** Public keys that belong to nobody. */
-export const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F a@example.org';
+export const KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f a@example.org';
 export const OTHER_KEY =
   'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAINsQAMz4Q4ZnuADkfCYEW0JBFt3At00iczHDfXDZopnF b@example.org';
 

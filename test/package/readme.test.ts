@@ -118,7 +118,7 @@ describe('README.md, in an empty folder', () => {
     const sources = ['.gitignore', 'cdk8s.yaml', 'main.ts', 'tsconfig.json'];
     expect(untracked()).toEqual(sources);
     const ignored = block('gitignore', '');
-    write('.gitignore', ignored.replace('/dist/\n', '/dist/*-secrets.k8s.yaml\n'));
+    write('.gitignore', ignored.replace('/dist/\n', ''));
     expect(untracked()).toEqual(['.gitignore', 'cdk8s.yaml', 'dist/prod.k8s.yaml', 'main.ts', 'tsconfig.json']);
     write('.gitignore', ignored);
   });

@@ -285,7 +285,7 @@ describe('values mixed between cdk8s and cdktf', () => {
       negative: -1.7e308,
       shell: '${HOME}',
       template: '${data.x.y}',
-      token: 'TfToken[1]',
+      similar: 'TfToken[1]',
     });
     app.synth();
     expect(readFileSync(join(folder(), 'dist/prod.k8s.yaml'), 'utf8')).toContain('${HOME}');

@@ -15,10 +15,11 @@ import { crdsOf, schemaNeeds } from '../deckhouse/settings';
 
 const from = (path: string): string => `require(${JSON.stringify(join(checkout, path))})`;
 const PROGRAM = `const { ApiObject } = ${from('node_modules/cdk8s')};
-const { ClusterApp, Drift, ExistingHosts, MultiMasterCluster, SecretValue } = ${from('build')};
+const { ClusterApp, Drift, ExistingHosts, Findings, MultiMasterCluster, SecretValue } = ${from('build')};
 const { Cni, Deckhouse, DeckhouseRelease } = ${from('build/deckhouse')};
 const { group = { kubelet: { maxPods: 100 }, labels: { disk: 'ssd' } }, env = [{ name: 'A', value: 'hunter' }], word = 'hunter', drift, more, many = [] } = JSON.parse(process.env.WISH);
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1110:Secret/default/web/stringData.word', 'diff compares it, and still hides it');
 const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 3,
   distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium({ tunnelMode: 'VXLAN' }), deckhouse: { releaseChannel: 'Stable' } }),
