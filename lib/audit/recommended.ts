@@ -19,17 +19,14 @@ const PROXIES = ['pods/proxy', 'services/proxy', 'nodes/proxy'];
 const DEBUG = 'pods/ephemeralcontainers';
 
 const entering = (resources: readonly string[]): AuditRule => request({ resources: [{ group: '', resources }] });
-const debugging = (): AuditRule => metadata({ resources: [{ group: '', resources: [DEBUG] }] });
 
 /**
  * Replaces the recommended rules in a list with those of kvorum 0.5.0, which logged the bodies of debug containers. A
  * running cluster has these until its API servers are restarted.
  */
 export function withFormerRecommendation(rules: readonly AuditRule[]): readonly AuditRule[] {
-  const isSame = (one: AuditRule, other: AuditRule): boolean => isDeepStrictEqual(one.spec, other.spec);
-  return rules
-    .filter((rule) => !isSame(rule, debugging()))
-    .map((rule) => (isSame(rule, entering([...SHELLS, ...PROXIES])) ? entering([...SHELLS, DEBUG, ...PROXIES]) : rule));
+  const { spec } = entering([...SHELLS, ...PROXIES]);
+  return rules.map((rule) => (isDeepStrictEqual(rule.spec, spec) ? entering([...SHELLS, DEBUG, ...PROXIES]) : rule));
 }
 
 /**
@@ -75,10 +72,8 @@ export const recommendedRules = (): readonly AuditRule[] => [
   }),
 
   // Requests that enter a container or bypass the API: the user then acts with another identity's permissions.
+  // Debug containers are left to the last rule: their body has environment variables, and may be the whole Pod.
   entering([...SHELLS, ...PROXIES]),
-
-  // A debug container is one more such request, but its body has environment variables, and may be the whole Pod.
-  debugging(),
 
   // Permissions and admission: an investigation needs the new state.
   request({

@@ -54,7 +54,10 @@ describeConformance(
         const cluster = await create({ retention: { keep: 1 } });
         const first = await cluster.backUpWithoutOwner(2);
         const second = await cluster.backUpWithoutOwner(1);
+        expect(await cluster.fetchInPod('restore')).toEqual(failure('set backupOwner'));
+        cluster.edit({ restorePod: { backupOwner: 'unknown' } });
         await expectEveryFetch(cluster, second);
+        cluster.edit({ restorePod: {} });
 
         const files = storage.files();
         await expectEveryFetch(cluster, await cluster.backUp());
@@ -141,7 +144,7 @@ describeConformance(
         const place = join(storage.root, 'bucket/etcd/etcd-backup');
         renameSync(join(place, name), join(place, 'now-abcde'));
         expect(await cluster.fetch('without a lock')).toMatchObject({ snapshot });
-        expect(await cluster.fetchInPod('restore')).toEqual(failure('now-abcde'));
+        expect(await cluster.fetchInPod('restore')).toEqual(failure('set backupOwner'));
         cluster.edit({ restorePod: { backupOwner: 'unknown' } });
         expect((await cluster.fetchInPod('restore')).snapshot).toBe(scheduled.snapshot);
       });
