@@ -1,6 +1,7 @@
 import type { Finding, SecretValue } from '../../core';
 import { KvorumError, OutputFile } from '../../core';
 import { CORE } from '../../core/errors/codes';
+import { isEmergency } from '../../core/errors/emergency';
 import { hasTerraformToken } from '../../core/schema/terraform-token';
 import type { ReadSecrets } from '../../core/secrets/secret-value';
 import { APP } from '../codes';
@@ -24,7 +25,8 @@ class CheckedSecrets extends Map<SecretValue, string> {
 
 /** Resolves every secret of the files, each once. */
 export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets {
-  const known: ReadSecrets = new CheckedSecrets();
+  // A tolerated error would leave the whole file empty.
+  const known: ReadSecrets = isEmergency() ? new Map<SecretValue, string>() : new CheckedSecrets();
   const values = new Map<SecretValue, string>();
   const errors = new Map<string, KvorumError>();
   for (const { secret, scope } of pending.flatMap((file) => file.secrets)) {

@@ -162,7 +162,6 @@ reachability() {
   elif [ "$1" != 255 ]; then
     echo reachable
   elif [ -z "$is_openssh" ]; then
-    # Its messages are unknown, unless it is a wrapper around ssh.
     if [[ $last =~ denied|erification\ failed|resolve|refused|UNKNOWN\ port|banner\ exchange|Network\ is\ unreachable ]]; then echo unknown; else echo unreachable; fi
   elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
     echo unreachable
