@@ -26,21 +26,22 @@ const WITHOUT_GUARDS = ['walk', 'status/', 'macos', 'installer', 'release-channe
 
 /** Slow tests that need only Node, bash, openssl and ssh-keygen. Guards against data loss and leaks always belong in the gate. */
 const SLOW_TESTS = [
-  'package/(released-programs|released-locks|first-command|start-up)',
+  'package/(released-programs|released-locks|first-command|start-up|emergency)',
   // Data loss.
   'stored/scripts',
   `runbooks/scripts/(?!${[...IN_NPM_TEST, ...WITHOUT_GUARDS].join('|')}).*`,
   '(kubeadm/installer|libvirt|terraform)/apply-script',
-  'deckhouse/(dhctl/bootstrap-script|nodes/host-groups)',
+  'deckhouse/(dhctl/bootstrap-script|nodes/host-groups|changes/wipe-law)',
   '(kubeadm/installer|libvirt|cluster)/changes',
   'yandex/(moving-hosts|leaving-workers)',
-  'cluster/(held-changes|migrated-cloud)',
+  'cluster/(held-changes|migrated-cloud|rendered-charts)',
   'tools/sent-objects',
   'cli/adopt',
   'app/writer/killed',
   'kubeadm/hosts/certificate-renewal',
   // Leaks.
   'app/(leak|secrets)',
+  'cluster/(secret-law|plain-secrets)',
   'existing/(secrets/no-leak|kubeadm)',
   'hostile/ways-out',
   'machine/cloud-init',
@@ -62,7 +63,7 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/(etcd-backup|backup-law)',
-  'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors|newer-release)',
+  'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors|newer-release|helm-charts|changed-secrets)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/terraform-(apply|workers|masters)',
   // Leaks.
