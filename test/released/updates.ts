@@ -116,8 +116,11 @@ export function expectAcceptedUpdate(release: string, program: string, { digest,
     // Only the messages of a balancer's script were reworded.
     expect(rows.filter(({ subject }) => subject.endsWith('/install.sh'))).toEqual([]);
     const isEdited = before.some((record) => record.program !== undefined && record.program !== digest);
-    if (digest !== undefined && !isEdited) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
-    if (digest === undefined && rows.length > 0) expect(plan.out).toContain('may come from the update');
+    // Without the program's digest in the lock, a changed value could be anybody's.
+    const hasValues = rows.some(({ property, effect }) => property !== undefined && effect !== 'not compared');
+    const isAttributed = digest !== undefined && !(hasValues && before.some(({ program }) => program === undefined));
+    if (isAttributed && !isEdited) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
+    if (!isAttributed && rows.length > 0) expect(plan.out).toContain('may come from the update');
     // Only a new recommended audit policy may need a runbook: it gives way to any other.
     const waiting = rows.filter(({ effect }) => effect === 'needs a runbook');
     expect(waiting.filter(({ property }) => property !== 'audit')).toEqual([]);

@@ -16,6 +16,7 @@ import { LocalFiles } from '../../lib/tools/kubeconfig/local-files';
 import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
 import { pathsBelow, textsBelow } from '../support/folders';
+import { NEVER_PRUNED } from '../support/manifests';
 import { silentStderr } from '../support/stderr';
 import { addCluster, APPLIED, describePrivateFiles, IDENTITY, isPublic, synthNote, synthSecret } from './programs';
 import { copySample, library, releasesWith, samplePath } from './samples';
@@ -68,11 +69,13 @@ describe.each(releases)('the files of %s', (release) => {
 });
 
 describe.each(withLock)('the lock of %s', (release) => {
-  it('matches the cluster of the unchanged program', () => {
+  it('matches the cluster of the unchanged program, except for the annotations against pruning', () => {
     checkOut(release);
     synth(3);
     expect(said()).not.toContain('KV85');
-    expect(command('plan')).toMatchObject({ code: 0, out: expect.stringContaining('nothing changes') as string });
+    const [{ changes }] = JSON.parse(command('plan', '--json').out);
+    const properties = Object.keys(NEVER_PRUNED).map((key) => `metadata.annotations."${key}" in place`);
+    expect(new Set(changes.map((one: any) => `${one.property} ${one.effect}`))).toEqual(new Set(properties));
   });
 
   it('accepts the journal of a runbook that was run before the update', () => {

@@ -7,6 +7,7 @@ import { DeckhouseRelease } from '../../../lib/deckhouse/release';
 import { NodeGroup } from '../../../lib/deckhouse/resources/cluster-objects';
 import { refusals } from '../../support/errors';
 import { found } from '../../support/findings';
+import { NEVER_PRUNED } from '../../support/manifests';
 import { program } from '../objects';
 
 const LABELS = { 'node-role.kubernetes.io/control-plane': '', 'node-role.kubernetes.io/master': '' };
@@ -25,7 +26,7 @@ it('is the complete NodeGroup `master`, whatever the construct id', () => {
   expect(masters.resource.toJson()).toEqual({
     apiVersion: 'deckhouse.io/v1',
     kind: 'NodeGroup',
-    metadata: { name: 'master' },
+    metadata: { name: 'master', annotations: NEVER_PRUNED },
     spec: {
       nodeType: 'Static',
       nodeTemplate: { labels: LABELS, taints: [TAINT] },

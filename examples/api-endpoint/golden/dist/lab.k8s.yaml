@@ -1,6 +1,9 @@
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:
@@ -10,6 +13,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -92,10 +98,14 @@ stringData:
               - pods/exec
               - pods/attach
               - pods/portforward
-              - pods/ephemeralcontainers
               - pods/proxy
               - services/proxy
               - nodes/proxy
+      - level: Metadata
+        resources:
+          - group: ""
+            resources:
+              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
@@ -123,6 +133,9 @@ type: Opaque
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: cni-cilium
 spec:
   enabled: true
@@ -133,6 +146,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: deckhouse
 spec:
   enabled: true
@@ -143,6 +159,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: master
 spec:
   disruptions:
@@ -159,6 +178,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: worker
 spec:
   nodeType: Static

@@ -1,6 +1,9 @@
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:
@@ -10,6 +13,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -115,10 +121,14 @@ stringData:
               - pods/exec
               - pods/attach
               - pods/portforward
-              - pods/ephemeralcontainers
               - pods/proxy
               - services/proxy
               - nodes/proxy
+      - level: Metadata
+        resources:
+          - group: ""
+            resources:
+              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
@@ -146,6 +156,9 @@ type: Opaque
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: master
 spec:
   disruptions:

@@ -1,6 +1,9 @@
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:
@@ -17,6 +20,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -109,10 +115,14 @@ stringData:
               - pods/exec
               - pods/attach
               - pods/portforward
-              - pods/ephemeralcontainers
               - pods/proxy
               - services/proxy
               - nodes/proxy
+      - level: Metadata
+        resources:
+          - group: ""
+            resources:
+              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
@@ -140,6 +150,9 @@ type: Opaque
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: cni-cilium
 spec:
   enabled: true
@@ -150,6 +163,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: deckhouse
 spec:
   enabled: true
@@ -160,6 +176,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: master
 spec:
   disruptions:
@@ -187,6 +206,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: worker
 spec:
   nodeType: Static
@@ -199,6 +221,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: frontend
 spec:
   nodeTemplate:
@@ -218,6 +243,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: master
   name: master-1
@@ -231,6 +259,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: master
   name: master-2
@@ -244,6 +275,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: worker
   name: worker-0
@@ -257,6 +291,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: worker
   name: worker-1
@@ -270,6 +307,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: frontend
   name: frontend-0
@@ -283,6 +323,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: frontend
   name: frontend-1
@@ -296,6 +339,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: database
 spec:
   disruptions:

@@ -1,6 +1,9 @@
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:
@@ -12,6 +15,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -91,10 +97,14 @@ stringData:
               - pods/exec
               - pods/attach
               - pods/portforward
-              - pods/ephemeralcontainers
               - pods/proxy
               - services/proxy
               - nodes/proxy
+      - level: Metadata
+        resources:
+          - group: ""
+            resources:
+              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
@@ -122,6 +132,9 @@ type: Opaque
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: cni-cilium
 spec:
   enabled: true
@@ -132,6 +145,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: deckhouse
 spec:
   enabled: true
@@ -144,6 +160,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: user-authn
 spec:
   enabled: true
@@ -155,6 +174,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: cert-manager
 spec:
   enabled: true
@@ -165,6 +187,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: master
 spec:
   disruptions:
@@ -186,6 +211,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: worker
 spec:
   nodeType: Static
@@ -198,6 +226,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: frontend
 spec:
   nodeTemplate:
@@ -217,6 +248,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: master
   name: master-1
@@ -230,6 +264,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: master
   name: master-2
@@ -243,6 +280,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: worker
   name: worker-0
@@ -256,6 +296,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: worker
   name: worker-1
@@ -269,6 +312,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha2
 kind: StaticInstance
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   labels:
     node-group: frontend
   name: frontend-0

@@ -1,6 +1,9 @@
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:
@@ -12,6 +15,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -91,10 +97,14 @@ stringData:
               - pods/exec
               - pods/attach
               - pods/portforward
-              - pods/ephemeralcontainers
               - pods/proxy
               - services/proxy
               - nodes/proxy
+      - level: Metadata
+        resources:
+          - group: ""
+            resources:
+              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
@@ -122,6 +132,9 @@ type: Opaque
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: deckhouse
 spec:
   enabled: true
@@ -132,6 +145,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: master
 spec:
   disruptions:
@@ -148,6 +164,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: system
 spec:
   disruptions:
@@ -176,6 +195,9 @@ spec:
 apiVersion: deckhouse.io/v1
 kind: NodeGroup
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: worker
 spec:
   cloudInstances:

@@ -296,7 +296,7 @@ reachability() {
   elif [ "$1" != 255 ]; then
     echo reachable
   elif [ -z "$is_openssh" ]; then
-    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+    if [[ $last =~ denied|erification\ failed|resolve|refused|UNKNOWN\ port|banner\ exchange|Network\ is\ unreachable ]]; then echo unknown; else echo unreachable; fi
   elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
     echo unreachable
   elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
@@ -560,6 +560,26 @@ prepare_stack() {
   with_progress "$tf init" init_stack "$id" >&2 || fail "$id cannot be initialized"
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   require_own_state
+  require_kept_state
+}
+
+# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
+# network, and the lock has an identity once the cluster has run.
+require_kept_state() {
+  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
+  fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
+    "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
+}
+
+# require_current_stacks: `cdk8s synth` writes this script but not the stacks, and `cdktf synth` only the stacks.
+require_current_stacks() {
+  local id digest outdated=''
+  [ -r "$here/stacks.txt" ] || fail "$here/stacks.txt is missing: synthesize the program"
+  while read -r id digest; do
+    [[ $id = '#' || $(cat "$folder/$id/kvorum-digest.txt" 2> /dev/null) = "$digest" ]] || outdated+=" $id"
+  done < "$here/stacks.txt"
+  [ -z "$outdated" ] || fail "these stacks in $folder differ from the program that wrote this script:$outdated." \
+    'Run the program without cdk8s or cdktf, so that it writes both'
 }
 
 # require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match
@@ -1199,6 +1219,8 @@ if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no 
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 select_stacks
+# The other modes change no resource, or destroy whatever the state has.
+if [[ $mode =~ ^(apply|plan|check|open-access)$ ]]; then require_current_stacks; fi
 read_logins "$here"
 # shellcheck disable=SC2034 # routes.sh reads it
 may_refresh_machines=''

@@ -1,6 +1,6 @@
 // kubeadm on machines that the library creates: the tracked options of libvirt and of Yandex Cloud.
 import { S3Backend } from 'cdktf';
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import type { IInfrastructure } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, Kubeadm, KubernetesPrograms, KubernetesVersion } from 'kvorum/kubeadm';
@@ -76,4 +76,5 @@ addCluster(
     },
   }),
 );
+Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
 app.synth();

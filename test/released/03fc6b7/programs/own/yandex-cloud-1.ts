@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, Kubeadm, KubernetesPrograms, KubernetesVersion } from 'kvorum/kubeadm';
 import { MachineOs, TimeSync } from 'kvorum/machine';
@@ -47,4 +47,5 @@ new MultiMasterCluster(app, 'prod', {
     programs: BalancerPrograms.inImage(),
   }),
 });
+Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
 app.synth();

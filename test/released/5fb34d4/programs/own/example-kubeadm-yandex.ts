@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
   ClusterNetwork,
@@ -67,5 +67,6 @@ export function program(app: ClusterApp): MultiMasterCluster {
 if (require.main === module) {
   const app = new ClusterApp();
   program(app);
+  Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
   app.synth();
 }

@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
@@ -76,4 +76,5 @@ export function cluster(app: ClusterApp): MultiMasterCluster {
 
 const app = new ClusterApp();
 cluster(app);
+Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
 app.synth();

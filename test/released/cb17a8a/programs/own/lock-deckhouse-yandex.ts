@@ -26,6 +26,7 @@ const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 1,
   distribution: new Deckhouse({ release: DeckhouseRelease.of('1.78') }),
   infrastructure: new DhctlYandexCloud({
+    migrated: false,
     ...account,
     layout: 'WithNATInstance',
     prefix: 'prod',

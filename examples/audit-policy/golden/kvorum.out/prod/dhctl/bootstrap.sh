@@ -201,7 +201,7 @@ reachability() {
   elif [ "$1" != 255 ]; then
     echo reachable
   elif [ -z "$is_openssh" ]; then
-    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+    if [[ $last =~ denied|erification\ failed|resolve|refused|UNKNOWN\ port|banner\ exchange|Network\ is\ unreachable ]]; then echo unknown; else echo unreachable; fi
   elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
     echo unreachable
   elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
@@ -414,19 +414,32 @@ find_docker() {
   fi
 }
 
-# pull_image IMAGE REGISTRY LOGIN_FILE: the operator's own login to the registry is replaced only if it does not work.
+# pull_image IMAGE REGISTRY LOGIN_FILE: the program's login is used only if the operator's own does not work.
 pull_image() {
   if "${docker[@]}" image inspect "$1" > /dev/null 2>&1 || "${docker[@]}" pull "$1"; then return; fi
-  if [ -s "$3" ] && [ "${1%%/*}" = "$2" ]; then
-    echo "Logging in to $2"
-    if ! tail -n +2 "$3" | "${docker[@]}" login --username "$(head -n 1 "$3")" --password-stdin "$2"; then
-      problems+=("cannot log in to $2 with the credentials of the program")
-      return
-    fi
-    if "${docker[@]}" pull "$1"; then return; fi
+  if [ ! -s "$3" ] || [ "${1%%/*}" != "$2" ]; then
+    problems+=("cannot pull $1. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE")
+  elif ! pull_with_login "$@"; then
+    problems+=("cannot pull $1 with the credentials of the program. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE")
   fi
-  problems+=("cannot pull $1. If the registry has another patch release, name its image in KVORUM_INSTALLER_IMAGE")
 }
+
+# pull_with_login IMAGE REGISTRY LOGIN_FILE: `docker login` would store the password permanently, so this uses a temporary config.
+pull_with_login() (
+  config=$(mktemp -d) || exit
+  trap 'rm -rf "$config"' EXIT
+  auth=$(printf '%s:%s' "$(head -n 1 "$3")" "$(tail -n +2 "$3")" | base64)
+  auths="\"auths\":{\"$2\":{\"auth\":\"${auth//$'\n'/}\"}}"
+  if [[ ${docker[*]} = *podman* ]]; then
+    printf '{%s}\n' "$auths" > "$config/config.json"
+    "${docker[@]}" pull --authfile "$config/config.json" "$1"
+  else
+    # The config also says which daemon to use.
+    printf '{%s,"currentContext":"%s"}\n' "$auths" "$("${docker[@]}" context show 2> /dev/null)" > "$config/config.json"
+    ln -s "${DOCKER_CONFIG:-$HOME/.docker}/contexts" "$config/contexts"
+    "${docker[@]}" --config "$config" pull "$1"
+  fi
+)
 
 # pass_variables NAME...: passes these variables and the proxy to the container. Only the names become arguments, because a
 # proxy URL may contain a password.
@@ -446,21 +459,37 @@ has_key() {
   return 1
 }
 
-# pass_key WANTED: gives dhctl the key file or, failing that, the agent that has this key. dhctl does not try both. It reads
-# `keys` and `bastion` of ssh_login, and fails if it finds no key.
-pass_key() {
-  local key public wanted=() others=() count=0
+# find_key WANTED: prints the first of `keys` that matches, and has no passphrase.
+find_key() {
+  local key public
   for key in "${keys[@]}"; do
-    public=$(ssh-keygen -y -P '' -f "$key" 2> /dev/null) || continue
-    if [[ $key != /* ]]; then key=$PWD/$key; fi
-    if has_key "$1" <<< "$public"; then wanted+=("$key"); elif [ -n "$bastion" ]; then others+=("$key"); fi
+    if ! public=$(ssh-keygen -y -P '' -f "$key" 2> /dev/null) || ! has_key "$1" <<< "$public"; then continue; fi
+    if [[ $key = /* ]]; then echo "$key"; else echo "$PWD/$key"; fi
+    return
   done
-  if [ ${#wanted[@]} -gt 0 ]; then
-    # The jump host may need one of the other keys.
-    for key in "${wanted[@]}" "${others[@]}"; do
-      mount "$key" "/ssh/key-$((++count))" ro
-      flags+=("--ssh-agent-private-keys=/ssh/key-$count")
-    done
+  return 1
+}
+
+# find_jump_key: prints the one of `keys` that the jump host accepts.
+find_jump_key() {
+  local key identities=() accepted
+  for key in "${keys[@]}"; do identities+=(-i "$key"); done
+  accepted=$("${ssh_words[0]}" -v -o BatchMode=yes -o ConnectTimeout=10 -o ControlPath=none -o IdentitiesOnly=yes -o FingerprintHash=sha256 \
+    "${identities[@]}" "ssh://$bastion" true 2>&1 < /dev/null | sed -nE 's/.*Server accepts key: .* (SHA256:[A-Za-z0-9+/]+).*/\1/p' | tail -n 1) || true
+  [ -n "$accepted" ] && find_key "$accepted"
+}
+
+# pass_key WANTED: gives dhctl the key file or, failing that, the agent that has this key. dhctl does not try both. The operator's other
+# keys stay out of the container. It reads `keys` and `bastion` of ssh_login, and fails if it finds no key.
+pass_key() {
+  local key jump_key public
+  if key=$(find_key "$1"); then
+    mount "$key" /ssh/key-1 ro
+    flags+=(--ssh-agent-private-keys=/ssh/key-1)
+    if [[ -n $bastion && ${#keys[@]} -gt 1 ]] && jump_key=$(find_jump_key) && [ "$jump_key" != "$key" ]; then
+      mount "$jump_key" /ssh/key-2 ro
+      flags+=(--ssh-agent-private-keys=/ssh/key-2)
+    fi
   elif public=$(ssh-add -L 2> /dev/null) && has_key "$1" <<< "$public"; then
     mount "$SSH_AUTH_SOCK" /ssh/agent
     # From 1.77, dhctl would otherwise insist on ~/.ssh/id_rsa. Earlier releases ignore these variables.
@@ -748,7 +777,7 @@ check_not_created() {
   elif does_kubectl_find_master; then
     problems+=("kubectl finds the node $target, so this cluster exists already. $adopt. If that is another cluster, switch the context")
   elif [ -n "$is_migrated_too_early" ]; then
-    problems+=("the program sets migrated, but dhctl would create a cluster that is not migrated. For a new cluster, remove it from DhctlYandexCloud until you have done the migration. $adopt")
+    problems+=("the program sets migrated, but dhctl would create a cluster that is not migrated. For a new cluster, set it to false in DhctlYandexCloud until you have done the migration. $adopt")
   fi
 }
 

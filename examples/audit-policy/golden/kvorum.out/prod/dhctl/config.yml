@@ -15,6 +15,9 @@ deckhouse:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -30,6 +33,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:

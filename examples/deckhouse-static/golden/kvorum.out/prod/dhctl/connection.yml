@@ -2,7 +2,7 @@ apiVersion: dhctl.deckhouse.io/v1
 kind: SSHConfig
 sshUser: ubuntu
 sshAgentPrivateKeys:
-  - key: <secret:file:~/.ssh/id_ed25519>
+  - key: <secret:file:~/.ssh/kvorum-prod>
 ---
 apiVersion: dhctl.deckhouse.io/v1
 kind: SSHHost

@@ -32,7 +32,7 @@ masterNodeGroup:
     diskType: network-ssd
     etcdDiskSizeGb: 20
 nodeNetworkCIDR: 10.0.0.0/22
-sshPublicKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt ops@example.com
+sshPublicKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPlaceholderReplaceItWithYourOwnPublicKey000 placeholder
 zones:
   - ru-central1-a
   - ru-central1-d
@@ -65,6 +65,9 @@ deckhouse:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: control-plane-manager
 spec:
   enabled: true
@@ -80,6 +83,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: deckhouse
 spec:
   enabled: true
@@ -90,6 +96,9 @@ spec:
 apiVersion: deckhouse.io/v1alpha1
 kind: ModuleConfig
 metadata:
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: global
 spec:
   settings:

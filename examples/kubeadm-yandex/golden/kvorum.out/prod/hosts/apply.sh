@@ -320,7 +320,7 @@ reachability() {
   elif [ "$1" != 255 ]; then
     echo reachable
   elif [ -z "$is_openssh" ]; then
-    if [[ $last =~ denied|erification\ failed|resolve ]]; then echo unknown; else echo unreachable; fi
+    if [[ $last =~ denied|erification\ failed|resolve|refused|UNKNOWN\ port|banner\ exchange|Network\ is\ unreachable ]]; then echo unknown; else echo unreachable; fi
   elif [[ $last =~ ^ssh:\ connect\ to\ host\ "$3"(\ port\ [0-9]+)?:\ $dead$ ]]; then
     echo unreachable
   elif [[ $errors =~ connect\ failed:\ $dead.stdio\ forwarding\ failed && $errors != *'UNKNOWN port'*'UNKNOWN port'* ]]; then
@@ -2170,7 +2170,37 @@ compare_hosts() {
 }
 
 # Neither this script nor a runbook replaces keys.
-list_entries() { diff_host "$1" --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries"; }
+list_entries() {
+  local paths
+  diff_host "$1" --entries "${selection[@]}" "${key_files[@]/#/--skip=}" > "$work/$1.entries" || return
+  mapfile -t paths < <(cut -f 1 "$work/$1.entries" | grep '^/')
+  : > "$work/$1.edited"
+  [ ${#paths[@]} = 0 ] || call "$1" list_edited "${paths[@]}" > "$work/$1.edited"
+}
+
+# list_edited PATH...: runs on a host, and prints the files that differ from what was last delivered to it.
+list_edited() {
+  local path digest record=/var/lib/kvorum/delivered
+  [[ -f $record/list && ! -e $record/before ]] || return 0
+  for path; do
+    digest=$(path=$path awk 'substr($0, length($1 $2) + 3) == ENVIRON["path"] { print $1 }' "$record/list")
+    if [[ ${#digest} = 64 && -f $path && $(sha256sum < "$path") != "$digest "* ]]; then echo "$path"; fi
+  done
+}
+
+# print_entries HOST: the lines about the items that differ.
+print_entries() {
+  local line item
+  while IFS= read -r line; do
+    printf 'changed\t%s\t%s\n' "$1" "$line"
+    item=${line%%$'\t'*}
+    if contains "$item" "${control_plane_files[@]}"; then
+      printf 'guarded\t%s\t%s\n' "$1" "$line"
+    elif grep -qxF -- "$item" "$work/$1.edited"; then
+      printf 'edited\t%s\t%s\n' "$1" "$line"
+    fi
+  done < <(LC_ALL=C sort -u "$work/$1.entries" | grep -E '^(/|package |unit )')
+}
 
 # Prints the lines of a step's `listChanges`, whatever the state of the cluster.
 list_changes() {
@@ -2189,7 +2219,7 @@ list_changes() {
   for host in "${members[@]}"; do
     if succeeded list_entries "$host"; then
       lock_outs list_entries "$host" | awk -v host="$host" '{ print "problem\t" host "\t" $0 }'
-      LC_ALL=C sort -u "$work/$host.entries" | awk -v host="$host" '/^(\/|package |unit )/ { print "changed\t" host "\t" $0 }'
+      print_entries "$host"
     else
       printf 'unseen\t%s\t%s\n' "$host" "$(last_line list_entries "$host")"
     fi

@@ -1034,7 +1034,7 @@ choose_grants() {
 set_up_accounts() {
   record_grants ops
   put_user ops --groups=sudo --create-home
-  put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'
+  put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPlaceholderReplaceItWithYourOwnPublicKey000 placeholder'
   retire_users_except ops
 }
 
