@@ -13,7 +13,7 @@ suspend_copies() {
   done <<< "$found"
 }
 
-# A clone's off-cluster backups will be suspended as soon as the API is up
+# If the snapshot is from other machines, its off-cluster backups will be suspended once the API is up
 is_watch_clone() {
   on "$1" << 'HOST'
 if [ ! -e "$restored/clone" ]; then echo yes; else answer systemctl is-active --quiet kvorum-suspend-copies; fi
@@ -32,7 +32,7 @@ systemd-run --quiet --collect --unit=kvorum-suspend-copies --remain-after-exit b
 HOST
 }
 
-# A clone's off-cluster backups are suspended
+# If the snapshot is from other machines, its off-cluster backups are suspended
 is_suspend_clone() {
   on "$1" << 'HOST'
 answer test ! -e "$restored/clone"

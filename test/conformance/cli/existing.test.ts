@@ -210,7 +210,7 @@ describeConformance('existing balancers', { judges: ['haproxy', 'keepalived'] },
       ...lines(bind, [...KEYWORDS.BIND_FLAGS, ...KEYWORDS.BIND_SETTINGS]),
     ];
     const unknown = [];
-    for (const text of sampleOf(texts))
+    for (const text of [texts[0], ...sampleOf(texts.slice(1))])
       if (/unknown (?:keyword|option) '\w/.test(await haproxyFaults(folder(), text))) unknown.push(text);
     expect(unknown).toEqual([texts[0]]);
   });
