@@ -89,4 +89,15 @@ export const CLUSTER = {
     fix: 'put `Helm` into a Chart with the same `namespace`; acknowledge this if the kinds have no namespace',
     source: 'kvorum',
   }),
+  hookInPlainApp: defineFinding('cluster', {
+    code: 'KV2521',
+    level: 'error',
+    advice: true,
+    title: 'a plain App would write a Helm hook that must not be applied',
+    explanation:
+      'Delete, rollback and test hooks run as soon as they are applied, and may uninstall their chart. ClusterApp ' +
+      'leaves them out, but a plain cdk8s.App writes every object.',
+    fix: 'use ClusterApp; acknowledge this if the tool that applies the manifests understands Helm hooks',
+    source: 'kvorum',
+  }),
 } as const;

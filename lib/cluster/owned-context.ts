@@ -14,6 +14,7 @@ import { mastersOf } from '../topology/quorum';
 import { CLUSTER } from './codes';
 import { watchHelmNamespaces } from './helm-namespaces';
 import { findSpentHooks } from './installed-charts';
+import { watchPlainAppHooks } from './plain-app-hooks';
 
 /** The context of a cluster. It tracks everything that was created for the cluster, and removes it if the cluster is rejected. */
 export class OwnedContext implements ClusterContext {
@@ -45,6 +46,7 @@ export class OwnedContext implements ClusterContext {
     this.before = isNewest ? undefined : new Set(this.root.node.children);
     markCluster(chart);
     watchHelmNamespaces(chart);
+    watchPlainAppHooks(chart);
     omitSpentHooks(chart, () => findSpentHooks(this));
   }
 

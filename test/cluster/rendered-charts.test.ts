@@ -92,6 +92,15 @@ describe('hooks', () => {
     },
   );
 
+  it('for a deletion, a rollback or a test are errors in a plain App, which would write them', () => {
+    const app = new App();
+    withChart(HOOKS)(app as ClusterApp);
+    expect(foundOf(app, 'KV2521').map(({ path }) => path)).toEqual(
+      [0, 1, 2, 3].map((i) => `prod/shop/store/never-sent-${i}-job`),
+    );
+    expect(foundOf(appOf(withChart(HOOKS)), 'KV2521')).toEqual([]);
+  });
+
   it('are left out of a Pod network, too', () => {
     const chart = new Chart(new App(), 'network');
     SOURCES.Include!(chart, stream(HOOKS));

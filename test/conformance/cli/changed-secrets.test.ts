@@ -74,6 +74,29 @@ describeConformance('changed secrets', { judges: [...apiServerJudges, 'sops'] },
     expect(await toy.kvorum('apply --yes', { WORD: SECOND })).toMatchObject({ code: 0 });
   });
 
+  it('sends a new SSH key of the nodes only with its own consent', async () => {
+    const openAPIV3Schema = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+    await cluster.admin('create -f -', {
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'sshcredentials.example.com' },
+      spec: {
+        group: 'example.com',
+        scope: 'Cluster',
+        names: { kind: 'SSHCredentials', plural: 'sshcredentials' },
+        versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }],
+      },
+    });
+    const key = () => cluster.admin('get sshcredentials nodes -o jsonpath={.spec.privateSSHKey}');
+    toy.edit({ nodeKey: true });
+    expect(await toy.kvorum('apply --yes', { KEY: FIRST })).toMatchObject({ code: 0 });
+    expect([(await toy.kvorum('apply --yes', { KEY: SECOND })).code, await key()]).toEqual([2, FIRST]);
+    expect([(await toy.kvorum('apply --yes --replace-credentials', { KEY: SECOND })).code, await key()]).toEqual([
+      0,
+      SECOND,
+    ]);
+  });
+
   it('sends a new password of a backup repository only with its own consent', async () => {
     toy.edit({ backup: true });
     expect(await toy.kvorum('apply --yes', { RESTIC: FIRST })).toMatchObject({ code: 0 });

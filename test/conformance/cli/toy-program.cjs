@@ -19,6 +19,10 @@ const distribution = {
     if (secret) object('Secret', 'word', { ...secret, stringData: { word: SecretValue.fromEnv('WORD') } });
     if (wish.secretMap) object('ConfigMap', 'greeting', { data: { value: SecretValue.fromEnv('WORD') } });
     if (wish.backup) object('Secret', 'backup', { stringData: { RESTIC_PASSWORD: SecretValue.fromEnv('RESTIC') } });
+    if (wish.nodeKey) {
+      const spec = { privateSSHKey: SecretValue.fromEnv('KEY') };
+      object('SSHCredentials', 'nodes', { apiVersion: 'example.com/v1', spec });
+    }
     if (wish.helm) {
       const shop = new Chart(chart, 'shop', { namespace: 'shop' });
       new ApiObject(shop, 'namespace', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });
