@@ -58,7 +58,7 @@ it('prefers the whole cluster, then layer 1, then Manifests', () => {
   ]);
   expect(program).toContain("{ name: 'cp-0', address: '10.7.0.10', bootstrapped: true }");
   expect(program).toContain("{ name: 'web-0', address: '10.7.0.20', group: 'web' }");
-  expect(program).toContain("JsonPatch.add('/metadata/annotations', { 'example.com/owner': 'net' })");
+  expect(program).toContain("JsonPatch.add('/metadata/annotations/example.com~1owner', 'net')");
   expect(program).toContain("new NodeGroup(scope, 'NodeGroup-db'");
   expect(project).toMatchObject({
     'audit-policy.yaml': POLICY,

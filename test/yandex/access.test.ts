@@ -1,4 +1,4 @@
-import { ClusterApp } from 'kvorum';
+import { ClusterApp, Findings } from 'kvorum';
 import { SecurityRuleTarget, YandexCloud } from 'kvorum/yandex';
 import type { SecurityRule, YandexCloudProps } from 'kvorum/yandex';
 
@@ -13,9 +13,10 @@ function filesOf(define: (app: ClusterApp) => unknown): Readonly<Record<string, 
 }
 
 const withIgnition = (change: Partial<YandexCloudProps> = {}, runbooks = true) =>
-  filesOf((app) =>
-    lab(app, kubeadm(), { infrastructure: new YandexCloud({ ...PROPS, backend, ...change }), runbooks }),
-  );
+  filesOf((app) => {
+    Findings.of(app).acknowledge('KV7124', 'the configs are erased');
+    lab(app, kubeadm(), { infrastructure: new YandexCloud({ ...PROPS, backend, ...change }), runbooks });
+  });
 const withDebian = (change: Partial<YandexCloudProps> = {}) =>
   filesOf((app) => cloudCluster(app, new YandexCloud({ ...IN_YANDEX_CLOUD, ...change }), {}, { runbooks: false }));
 

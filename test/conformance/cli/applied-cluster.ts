@@ -93,6 +93,7 @@ export class AppliedCluster {
     const distribution = kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(this.at('secrets')) });
     new MultiMasterCluster(app, 'prod', { replicas, distribution, infrastructure, endpoint });
     Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');
+    Findings.of(app).acknowledge('KV7124', 'the keys are those of the test');
     this.write(app);
   }
 

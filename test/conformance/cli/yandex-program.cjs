@@ -18,6 +18,7 @@ new MultiMasterCluster(app, 'toy', {
     serviceAccountJSON: SecretValue.unsafePlainText('{"id":"a"}'),
     masters: { instanceClass },
     nodeGroups: [{ name: 'front-end', replicas: workers, instanceClass, zones: ['ru-central1-a'] }],
+    migrated: false,
     ...cloud,
   }),
 });

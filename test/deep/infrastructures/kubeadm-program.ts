@@ -1,7 +1,8 @@
 import { SSH_KEY } from '../../machine/cloud-clusters';
 import type { Project } from './project';
 
-const LOCAL_STATE = "Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');";
+const LOCAL_STATE =
+  "for (const code of ['KV7112', 'KV7124']) Findings.of(app).acknowledge(code, 'the state and the keys are those of the test');";
 const SYSTEMS = {
   debian: {
     os: "MachineOs.debian({ release: '13' })",
