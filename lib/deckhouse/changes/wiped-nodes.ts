@@ -1,7 +1,7 @@
 import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { nameOf } from '../../changes/lock/object-keys';
+import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 import { startObjectRow } from '../../changes/target';
 import { fieldAt } from '../../core/schema/fields-at';
@@ -45,7 +45,9 @@ function listMasterGroups({ before, after }: Records): readonly DraftRow[] {
     const names = Object.keys(hosts).filter((name) => hosts[name]!.role !== 'worker');
     return [masters, ...names.sort().map((name) => [name, `StaticInstance/${name}` in objects])].join();
   };
-  if (members(before) !== members(after)) return [];
+  // `kvorum apply` records a live count whose StaticInstances are gone.
+  const hasInstances = Object.keys(after.held[SCALE_MASTERS] ?? {}).some((key) => kindOf(key) === 'StaticInstance');
+  if (!hasInstances || members(before) !== members(after)) return [];
   const countIn = ({ held }: ClusterRecord, group: string): number => {
     const values = held[SCALE_MASTERS];
     const key = `NodeGroup/${group}`;

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { Testing, Yaml } from 'cdk8s';
+import { JsonPatch, Testing, Yaml } from 'cdk8s';
 
-import type { ClusterApp } from 'kvorum';
+import type { ClusterApp, MultiMasterCluster } from 'kvorum';
 import { DeckhouseRelease, NodeGroup } from 'kvorum/deckhouse';
 
 import { kvorum } from '../../cli/kvorum';
@@ -69,4 +69,17 @@ describe('a removed node group', () => {
   it('differs from a group that loses its taint', () => {
     expect(keysOf(changed(onHosts(), adopted(onHosts({ group: { taints } }), folder())).app)).toBeUndefined();
   });
+});
+
+it.each([
+  [1, 1],
+  [2, 0],
+])('a patch that sets the count of two managed masters to %s exits with %s', (count, code) => {
+  const patched = (app: ClusterApp): void => {
+    onHosts()(app);
+    const { resource } = (app.node.findChild('prod') as MultiMasterCluster).deckhouse.masterNodeGroup;
+    resource.addJsonPatch(JsonPatch.replace('/spec/staticInstances/count', count));
+  };
+  const result = changed(patched, adopted(onHosts(), folder()));
+  expect([result.code, result.text.includes('Deckhouse would choose a master')]).toEqual([code, code === 1]);
 });
