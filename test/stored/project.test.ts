@@ -16,7 +16,6 @@ import { LocalFiles } from '../../lib/tools/kubeconfig/local-files';
 import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
 import { pathsBelow, textsBelow } from '../support/folders';
-import { NEVER_PRUNED } from '../support/manifests';
 import { silentStderr } from '../support/stderr';
 import { addCluster, APPLIED, describePrivateFiles, IDENTITY, isPublic, synthNote, synthSecret } from './programs';
 import { copySample, library, releasesWith, samplePath } from './samples';
@@ -69,13 +68,16 @@ describe.each(releases)('the files of %s', (release) => {
 });
 
 describe.each(withLock)('the lock of %s', (release) => {
-  it('matches the cluster of the unchanged program, except for the annotations against pruning', () => {
+  it('matches the cluster of the unchanged program, except for the new annotations and audit policy', () => {
     checkOut(release);
     synth(3);
     expect(said()).not.toContain('KV85');
     const [{ changes }] = JSON.parse(command('plan', '--json').out);
-    const properties = Object.keys(NEVER_PRUNED).map((key) => `metadata.annotations."${key}" in place`);
-    expect(new Set(changes.map((one: any) => `${one.property} ${one.effect}`))).toEqual(new Set(properties));
+    const isExpected = ({ subject, property = 'metadata.annotations', effect }: any): boolean =>
+      subject === 'Secret kube-system/audit-policy' ||
+      (/^(?:ModuleConfig|NodeGroup|StaticInstance|SSHCredentials)\b/.test(subject) &&
+        (effect === 'not compared' || (effect === 'in place' && property.startsWith('metadata.annotations'))));
+    expect([changes.length > 0, changes.filter((one: any) => !isExpected(one))]).toEqual([true, []]);
   });
 
   it('accepts the journal of a runbook that was run before the update', () => {

@@ -153,7 +153,9 @@ it.each(releasesWith('backups'))('a backup of %s passes the restore drill', (rel
 describe.each(releasesWith('copies'))('a restore chooses the off-cluster copy of %s', (release) => {
   function choose(parse: string, listing: string): string {
     copySample(release, `copies/${listing}`, at('listing'));
-    const line = `${parse} < listing > copies; TMPDIR=. OWNER='' CLUSTER=prod choose_copy copies`;
+    // A restore Pod takes a copy without an owner only on request.
+    const owner = readFileSync(samplePath(release, 'copies/rclone.txt'), 'utf8').includes('clusters/') ? '' : 'unknown';
+    const line = `${parse} < listing > copies; TMPDIR=. OWNER=${owner} CLUSTER=prod choose_copy copies`;
     const files = ['etcd/jobs/shell-functions.sh', 'etcd/backup/owner.sh', 'etcd/backup/copy-list.sh'];
     return runFunctions(CHECKOUT, files, {}, folder(), line).trimEnd();
   }

@@ -46,12 +46,16 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await journey.expectWorking();
   });
 
-  step('is taken over without a restart, even when all of it is delivered again', async () => {
+  step('is taken over with a restart of only the API servers, and none when all of it is delivered again', async () => {
     const state = async () => [await lab.execOn(NODES, PROCESSES), readFileSync(journey.kubeconfig, 'utf8')];
-    const before = await state();
+    const withoutApiServers = (found: unknown) => JSON.stringify(found).replaceAll(/\d+ kube-apiserver(?:\\n)?/g, '');
+    const released = await state();
     await journey.useLibrary();
     const shown = await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
     expect(shown).toContain('now manages prod');
+    // The recommended audit policy has changed.
+    const before = await state();
+    expect(withoutApiServers(before)).toEqual(withoutApiServers(released));
     const { version, clusters } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8'));
     expect(version).toBe(LOCK_VERSION);
     const stored = await journey.kubectl("-n kube-system get secret kvorum-applied -o 'jsonpath={.data.revision}'");

@@ -100,11 +100,6 @@ stringData:
               - pods/proxy
               - services/proxy
               - nodes/proxy
-      - level: Metadata
-        resources:
-          - group: ""
-            resources:
-              - pods/ephemeralcontainers
       - level: Request
         verbs:
           - create
