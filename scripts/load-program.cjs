@@ -15,7 +15,11 @@ process.env.KVORUM_QUIET = '1';
 
 // The programs on the pages read their secrets from these files.
 const key = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' });
-for (const [path, text] of Object.entries({ '.ssh/id_ed25519': key, '.ssh/kvorum-prod': key, '.config/yandex-cloud/key.json': '{}' })) {
+for (const [path, text] of Object.entries({
+  '.ssh/id_ed25519': key,
+  '.ssh/kvorum-prod': key,
+  '.config/yandex-cloud/key.json': '{}',
+})) {
   mkdirSync(dirname(join(process.env.HOME, path)), { recursive: true });
   writeFileSync(join(process.env.HOME, path), text);
 }

@@ -121,12 +121,10 @@ function moveFile(from: string, to: string): void {
 function readCdk8sOutput(): string | undefined {
   try {
     const text = readFileSync('cdk8s.yaml', 'utf8');
+    if (!text.includes('output')) return 'dist';
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- few projects set it
-    return (
-      (text.includes('output')
-        ? (require('../yaml/read-string') as typeof Yaml).readYamlString(text, 'output')
-        : undefined) ?? 'dist'
-    );
+    const { readYamlString } = require('../yaml/read-string') as typeof Yaml;
+    return readYamlString(text, 'output') ?? 'dist';
   } catch {
     return undefined;
   }

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
-import { TerraformStack } from 'cdktf';
+import type { TerraformStack } from 'cdktf';
 
 import type { ClusterAppProps } from 'kvorum';
 import { ClusterApp, MultiMasterCluster } from 'kvorum';

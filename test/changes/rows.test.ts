@@ -1,5 +1,5 @@
 /** A row says what has changed, and what happens. */
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { LocalBackend, S3Backend } from 'cdktf';

@@ -15,7 +15,7 @@ import { ApiServer, apiServerJudges } from '../judges/kubernetes/apiserver';
 import { describeConformance, judge, shared } from '../judges/shared';
 import { codesOf } from '../support/errors';
 import { entriesOf, freshFolder, textsBelow } from '../support/folders';
-import { silentStderr, stderrOf } from '../support/stderr';
+import { silentStderr } from '../support/stderr';
 
 const folder = freshFolder();
 const at = (path: string): string => join(folder(), path);

@@ -58,7 +58,11 @@ const TEXTS = [
 
 /** Valid configs of a table: together they have all of its properties, and every one of each choice. */
 export function samplesOf(table: ResourceTable): readonly Record<string, unknown>[] {
-  return [0, 1, 2, 3].map((variant) => sampleOf(table.shape, variant) as Record<string, unknown>);
+  return [0, 1, 2, 3]
+    .map((variant) => sampleOf(table.shape, variant) as Record<string, any>)
+    .map((sample) =>
+      sample.listener?.[0].externalAddressSpec === undefined ? sample : { ...sample, type: 'external' },
+    );
 }
 
 /** Adds the samples of a class to a stack, as `adapt` changes them, and returns their IDs. */

@@ -1,5 +1,5 @@
 /** The project whose program the table changes: a master, and a worker in a group. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
@@ -70,7 +70,8 @@ export function useProject(): (settings: Settings, deployed?: Output) => Output 
 
   const synth = (settings: Settings, deployed?: Output): Output => {
     const root = join(project, `synth-${++count}`);
-    const lock = `${root}.lock.json`;
+    const lock = join(root, 'kvorum.lock.json');
+    mkdirSync(root);
     if (deployed !== undefined) {
       expect(kvorum('accept', '--adopt', '--lock', lock, '--output', join(deployed.folder, '..'))).toMatchObject({
         code: 0,
