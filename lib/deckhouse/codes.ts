@@ -109,7 +109,7 @@ export const DECKHOUSE = {
       'The migration of 1.78 writes the number and class of machines to cloudInstances of the permanent NodeGroups. ' +
       'Manifests for a cluster that is not migrated would erase them. The cluster is migrated if ' +
       '`kubectl get nodegroup master -o yaml` shows cloudInstances.',
-    fix: 'in DhctlYandexCloud, set `migrated: true` if the cluster is migrated, or `migrated: false` if it is new or not migrated yet',
+    fix: 'set `migrated: true` in DhctlYandexCloud if the cluster is migrated, or `migrated: false` if it is new or not migrated yet',
     source: "Deckhouse's FAQ on migrating a cloud provider",
   }),
 } as const;

@@ -181,7 +181,8 @@ export interface Step {
  * The ids of harmless steps, in journals of any release: a run that began only these has left nothing to finish.
  * `status.sh` gives the pattern to awk.
  */
-export const HARMLESS_STEP_IDS = /^(tools|(final-)?backup|prepare|keys|etcd-image|raft-snapshot|copy-[0-9]+|edits-.+)$/;
+export const HARMLESS_STEP_IDS =
+  /^(tools|(final-)?backup|prepare|keys|etcd-image|raft-snapshot|copy-[0-9]+|edits-.+|remove-file)$/;
 
 /** A host in the text of a step: its name and address, or the shell variables that hold them. */
 export interface Machine {

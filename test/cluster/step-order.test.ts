@@ -1,5 +1,5 @@
 /** The steps of the infrastructures, among those of the distribution. */
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import type { ClusterStep, IInfrastructure } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import type { KubeadmProps } from 'kvorum/kubeadm';
@@ -15,6 +15,7 @@ function stepsOn(infrastructure: IInfrastructure, phase?: KubeadmProps['phase'])
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
   const distribution = kubeadm({ phase } as Partial<KubeadmProps>);
   const { steps } = new MultiMasterCluster(app, 'prod', { replicas: 3, distribution, infrastructure, endpoint });
+  if (infrastructure instanceof YandexCloud) Findings.of(app).acknowledge('KV7124', 'the configs are erased');
   app.render();
   return steps;
 }

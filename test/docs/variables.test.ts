@@ -12,6 +12,7 @@ const INTERNAL = {
   KVORUM_ERROR: 'a constant in TypeScript, not a variable',
   KVORUM_PLAN_FOLDER: 'tells the program that a command runs it for a plan',
   KVORUM_PLAN_EMERGENCY: 'an option of such a run',
+  KVORUM_PLAN_GENERATED: 'an option of such a run',
   KVORUM_PLAN_OBJECTS: 'an option of such a run',
   KVORUM_PLAN_OUTPUT: 'an option of such a run',
   KVORUM_PLAN_WITHOUT_LOCK: 'an option of such a run',

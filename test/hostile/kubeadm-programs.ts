@@ -1,6 +1,6 @@
 import { S3Backend } from 'cdktf';
 import type { Construct } from 'constructs';
-import { MultiMasterCluster } from 'kvorum';
+import { Findings, MultiMasterCluster } from 'kvorum';
 import type { ClusterApp } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';
@@ -8,7 +8,7 @@ import { MachineOs, TimeSync } from 'kvorum/machine';
 import { LibvirtHosts } from 'kvorum/libvirt';
 import { YandexCloud } from 'kvorum/yandex';
 
-import { ENDPOINT, kubeadm, lab } from '../kubeadm/clusters';
+import { ENDPOINT, hosts, kubeadm, lab } from '../kubeadm/clusters';
 import type { Program } from './program';
 import { inApp, takenApart } from './program';
 
@@ -18,6 +18,8 @@ const backend = (stack: Construct): void => {
   new S3Backend(stack, { bucket: 'state', key: stack.node.id });
 };
 const sha256 = 'a'.repeat(64);
+
+const IN_IMAGE = { kubernetes: true, haproxy: true, keepalived: true };
 
 /** Programs around clusters whose machines boot from Ignition. */
 export const KUBEADM_PROGRAMS: readonly Program[] = [
@@ -52,13 +54,16 @@ export const KUBEADM_PROGRAMS: readonly Program[] = [
       mirrors: [{ registry: 'docker.io', mirror: 'mirror.example.org:5000/hubx', plainHttp: true }],
       proxy: { url: 'http://proxy.example.org:3128', noProxy: ['lanx.example.org'] },
     }),
-    (app, props) => lab(app, kubeadm({ runtime: ContainerRuntime.containerd(props) })),
+    (app, props) => {
+      const os = MachineOs.altContainer({ contains: { ...IN_IMAGE, containerd: '2.1', cniPlugins: '/opt/cni/bin' } });
+      return lab(app, kubeadm({ runtime: ContainerRuntime.containerd(props) }), { infrastructure: hosts({ os }) });
+    },
   ),
   takenApart(
     inApp(
       'LibvirtHosts',
       () => ({
-        os: MachineOs.altContainer(),
+        os: MachineOs.altContainer({ contains: IN_IMAGE }),
         image: { file: 'images/k8s.qcow2', sha256: 'ab'.repeat(32) },
         hypervisors: [{ name: 'kvmone', uri: 'qemu+ssh://root@10.150.0.3/system', uplink: 'enolink' }],
         ...{ bridge: 'brlan', subnet: '10.150.0.0/24', gateway: '10.150.0.1', dns: ['10.150.0.2'] },
@@ -74,7 +79,11 @@ export const KUBEADM_PROGRAMS: readonly Program[] = [
     inApp(
       'YandexCloud',
       () => ({
-        ...{ folderId: 'b1g4c2a3g6vkffp3qacq', os: MachineOs.altContainer(), imageId: 'fd8k5kam36qhmnojj8je' },
+        ...{
+          folderId: 'b1g4c2a3g6vkffp3qacq',
+          os: MachineOs.altContainer({ contains: IN_IMAGE }),
+          imageId: 'fd8k5kam36qhmnojj8je',
+        },
         ...{ network: { cidr: '10.10.0.0/16' }, masters: { cores: 4, memory: 8 } },
         ...{ workers: { count: 1, cores: 4, memory: 16 }, apiClients: ['10.0.0.0/8'], sshClients: ['10.1.0.0/16'] },
         ...{
@@ -83,15 +92,17 @@ export const KUBEADM_PROGRAMS: readonly Program[] = [
           parts: [new TimeSync({ servers: ['ntp.example.org'] })],
         },
       }),
-      (app: ClusterApp, props: object) =>
-        new MultiMasterCluster(app, 'prod', {
+      (app: ClusterApp, props: object) => {
+        Findings.of(app).acknowledge('KV7124', 'the configs are erased');
+        return new MultiMasterCluster(app, 'prod', {
           ...{
             replicas: 3,
             distribution: kubeadm({ phase: 'steady' }),
             infrastructure: new YandexCloud({ ...props, backend } as never),
           },
           endpoint: new NodeLocalEndpoint(endpoint() as never),
-        }),
+        });
+      },
     ),
   ),
 ];

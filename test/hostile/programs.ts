@@ -1,4 +1,4 @@
-import { ExistingHosts, MultiMasterCluster, OutputFile, SecretValue } from 'kvorum';
+import { ExistingHosts, Findings, MultiMasterCluster, OutputFile, SecretValue } from 'kvorum';
 import * as b from 'kvorum/balancer';
 import { Deckhouse, DhctlCloud } from 'kvorum/deckhouse';
 import * as e from 'kvorum/etcd';
@@ -151,6 +151,7 @@ const etcd: readonly Program[] = [
     'RcloneRemote',
     () => ({ image: 'docker.io/rclone/rclone:1.69.0', secretName: 'rclonex', destination: 'remote:bucketx/pathx' }),
     (chart, props) => new e.EtcdBackup(chart, 'x', { ...backup, offCluster: new e.RcloneRemote(props) }),
+    (chart) => Findings.of(chart).acknowledge('KV4523', 'the remote encrypts the copies'),
   ),
   inChart(
     'ResticRepository',

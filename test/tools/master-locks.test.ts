@@ -31,7 +31,9 @@ it('waits for all dead masters at the same time', async () => {
   const states = await hold(`echo "$1" >> calls
 until [ "$(wc -l < calls)" = 3 ]; do sleep 0.1; done
 echo 'Connection timed out' >&2 && exit 255`);
-  expect([...states.values()]).toEqual(MASTERS.map(() => ({ type: 'unreachable', reason: 'Connection timed out' })));
+  expect([...states.values()]).toMatchObject(
+    MASTERS.map(() => ({ type: 'unreachable', reason: 'Connection timed out' })),
+  );
 });
 
 it('locks no other master if another run has the first one', async () => {

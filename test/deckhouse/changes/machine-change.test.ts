@@ -51,9 +51,15 @@ it.each<[string, Program, Program, string]>([
   expect(outputOf(app, 'report.json')).toContain('"delivers": "interactive"');
   const wanted = recordOf(after);
   const { record, left } = takeOrdinaryChanges(recordOf(before), wanted);
-  expect([...new Set(left.map(({ delivery }) => delivery))]).toEqual(['interactive']);
+  // No pipeline deletes the NodeGroup of a removed group.
+  const isDeleted = ({ delivery, subject }: any): boolean =>
+    delivery === 'deletion' && subject.startsWith('NodeGroup ');
+  expect([...new Set(left.filter((row) => !isDeleted(row)).map(({ delivery }) => delivery))]).toEqual(['interactive']);
   expect(
-    compareClusters(takeChanges(record, wanted, ({ delivery }) => delivery === 'interactive').record, wanted),
+    compareClusters(
+      takeChanges(record, wanted, (row) => row.delivery === 'interactive' || isDeleted(row)).record,
+      wanted,
+    ),
   ).toEqual([]);
 });
 

@@ -150,7 +150,15 @@ describe('the dhctl configuration', () => {
   it('keeps module secrets as secrets', () => {
     const prod = cluster({
       certManager: { email: 'ops@example.com', cloudflareAPIToken: SecretValue.fromEnv('CLOUDFLARE_TOKEN') },
-      deckhouse: { registry: { mode: 'Direct', direct: { license: SecretValue.unsafePlainText('the-license') } } },
+      deckhouse: {
+        registry: {
+          mode: 'Direct',
+          direct: {
+            imagesRepo: 'registry.deckhouse.io/deckhouse/ee',
+            license: SecretValue.unsafePlainText('the-license'),
+          },
+        },
+      },
     });
     const text = configOf(prod);
     expect(text).toContain('cloudflareAPIToken: <secret:env:CLOUDFLARE_TOKEN>');

@@ -51,7 +51,17 @@ test.each([1, 3, 5, 7])('%i masters are restored from a snapshot, and the dhctl 
   ]);
   const after = ids.slice(ids.indexOf('kubectl'));
   const others = count === 1 ? [] : ['nodes'];
-  expect(after).toEqual(['kubectl', ...others, 'converger-off', 'state-back', 'queue', 'works', 'fencing', 'end']);
+  expect(after).toEqual([
+    'kubectl',
+    ...others,
+    'converger-off',
+    'state-back',
+    'queue',
+    'works',
+    'fencing',
+    'suspend-clone',
+    'end',
+  ]);
 });
 
 test('no script has a hard-coded address, and each accepts addresses from the operator', () => {

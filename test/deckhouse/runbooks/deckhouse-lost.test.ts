@@ -33,9 +33,9 @@ test.each([3, 5])('%i masters: after quorum loss Deckhouse releases all but one'
 test.each([3, 5])('%i masters are restored on one, from a snapshot that is verified before anything stops', (count) => {
   expect(idsOf(planOf(Operation.restoreCluster(), count))).toEqual([
     ...['tools', 'prepare', 'keys', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'keys-back'],
-    ...['start-etcd', 'start-api', 'members', 'kubeconfig'],
+    ...['start-etcd', 'watch-clone', 'start-api', 'members', 'kubeconfig'],
     ...LET_GO,
-    'end',
+    ...['suspend-clone', 'end'],
   ]);
 });
 

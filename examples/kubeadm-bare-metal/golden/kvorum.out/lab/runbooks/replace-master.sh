@@ -46,7 +46,7 @@ is_known() {
   [ "${number:-1}" -le 1 ]
 }
 # is_unfinished JOURNAL: whether a run has begun a change, and no run has finished since.
-is_unfinished() { awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|(final-)?backup|prepare|keys|etcd-image|raft-snapshot|copy-[0-9]+|edits-.+)$/ { open = 1 } END { exit !open }' "$1" 2> /dev/null; }
+is_unfinished() { awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|(final-)?backup|prepare|keys|etcd-image|raft-snapshot|copy-[0-9]+|edits-.+|remove-file)$/ { open = 1 } END { exit !open }' "$1" 2> /dev/null; }
 # answer COMMAND...: prints yes if it succeeds, and no otherwise.
 answer() {
   if "$@"; then echo yes; else echo no; fi
