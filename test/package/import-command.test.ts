@@ -6,6 +6,7 @@ import { loadAll } from 'js-yaml';
 import { base64, PEM } from '../deckhouse/keys';
 import { d8, HAPROXY, KUBEADM, PLATFORM, POLICY, put, stream, systemSecret, withPassword } from '../existing/samples';
 import { modesBelow, textsBelow } from '../support/folders';
+import { asWritten } from '../support/manifests';
 import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
@@ -82,7 +83,7 @@ it('the imported program contains no secret, reproduces every object, and has a 
   const written = ['prod', 'prod-secrets'].flatMap((name) =>
     loadAll(readFileSync(at(`prod/dist/${name}.k8s.yaml`), 'utf8')),
   );
-  expect(written).toEqual(expect.arrayContaining([...PLATFORM.slice(2, -1), ...objects]));
+  expect(written).toEqual(expect.arrayContaining([...PLATFORM.slice(2, -1), ...objects].map(asWritten)));
   expect(textsBelow(at('prod/kvorum.out/prod/files'))).toEqual({
     'haproxy.cfg': haproxy,
     'keepalived.conf': expect.stringContaining('auth_pass hunter22\n'),

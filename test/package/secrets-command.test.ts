@@ -45,6 +45,6 @@ describe('kvorum secrets, as a command', () => {
     expect(kvorum('init', lab)).toMatchObject({ status: 0, stderr: '' });
     expect(textsBelow(join(lab, 'pki'))).toMatchObject(before);
     expect(kvorum('check', lab)).toMatchObject({ status: 0, stderr: '' });
-    expect(readdirSync(lab).sort()).toEqual(['bootstrap-token', 'encryption-key', 'pki']);
+    expect(readdirSync(lab).sort()).toEqual(['.gitignore', 'bootstrap-token', 'encryption-key', 'pki']);
   });
 });

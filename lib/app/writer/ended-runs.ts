@@ -1,7 +1,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
-import { KvorumError, raise } from '../../core';
+import { KvorumError, raise } from '../../core/errors/error';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
 import { Commit } from './commit';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
-import { KvorumError } from '../../core';
+import { KvorumError } from '../../core/errors/error';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { APP } from '../codes';
 import { ignoreErrors } from './folders';

@@ -2,8 +2,8 @@ import { accessSync, constants, lstatSync, readdirSync, readFileSync, realpathSy
 import type { Dirent, Stats } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
 
-import type { FindingType } from '../../core';
-import { KvorumError } from '../../core';
+import type { FindingType } from '../../core/errors/finding-type';
+import { KvorumError } from '../../core/errors/error';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
 import type { WrittenFolder } from './written-list';

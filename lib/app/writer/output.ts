@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { KvorumError } from '../../core';
+import { KvorumError } from '../../core/errors/error';
 import { isEmergency } from '../../core/errors/emergency';
 import { APP } from '../codes';
 import type { PendingFile, Reveal } from '../synth/pending-file';

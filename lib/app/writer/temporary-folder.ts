@@ -2,7 +2,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { KvorumError, raise } from '../../core';
+import { KvorumError, raise } from '../../core/errors/error';
 import { APP } from '../codes';
 
 /**

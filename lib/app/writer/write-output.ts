@@ -1,5 +1,5 @@
-import type { KvorumError } from '../../core';
-import { joinErrors, raise } from '../../core';
+import type { KvorumError } from '../../core/errors/error';
+import { joinErrors, raise } from '../../core/errors/error';
 import { printWarning } from '../../core/errors/warn';
 import { APP } from '../codes';
 import { withoutTolerated } from '../emergency-output';

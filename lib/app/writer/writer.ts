@@ -1,7 +1,7 @@
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 
-import type { FindingType } from '../../core';
-import { KvorumError, raise } from '../../core';
+import type { FindingType } from '../../core/errors/finding-type';
+import { KvorumError, raise } from '../../core/errors/error';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
 import { Commit } from './commit';
