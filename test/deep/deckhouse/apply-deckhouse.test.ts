@@ -148,7 +148,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
       ...['config.yml', 'connection.yml', 'registry-login', 'ssh-key-1'].map((name) => `prod/dhctl/${name} 0600`),
       'prod-secrets.k8s.yaml 0600',
     ]);
-    expect(project.read('kvorum.out/prod/apply.log')).toContain('Logging in to registry.example.com');
+    expect(docker.lines('calls').join('\n')).toMatch(/--config \S+ pull registry\.example\.com/);
     expect([docker.lines('calls').join('\n'), project.read('kvorum.lock.json')].filter(hasSecret)).toEqual([]);
   });
 
