@@ -159,6 +159,7 @@ export class ClusterApp extends App {
           ),
         ),
     });
+    kept?.ignore(states);
     if (caller !== 'cdktf') kept?.move(states);
     if (asked !== undefined && !this.#isTesting)
       reportPlan(asked, this, files, [], { constructs: listObjectConstructs(charts) });

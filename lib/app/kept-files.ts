@@ -1,4 +1,4 @@
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 
 import type { IConstruct } from 'constructs';
@@ -9,13 +9,13 @@ import { markedClusters } from '../topology/cluster-mark';
 import type * as Yaml from '../yaml/read-string';
 import { APP } from './codes';
 import type { LocalState } from './synth/terraform';
+import { ignoreState, validateUntrackedState } from './writer/ignored-state';
 import type { OutputPlaces } from './writer/output';
 import { containsPath, realPath } from './writer/real-path';
 import { writeError } from './writer/writer';
 
 /** What runs leave in a cluster's output folder. */
 const RUN_FILE = /(?:\.journal|\.journal\.accepted|\.log|^machines\.txt)$/;
-const IGNORED_STATE = '/terraform.*.tfstate*';
 
 /** The files next to the output that no synth can write again: Terraform state, and the journals of runs. */
 export class KeptFiles {
@@ -35,8 +35,47 @@ export class KeptFiles {
     return this.emptiedFolderOf(former) === undefined || former === join(this.places.files) ? undefined : former;
   }
 
-  /** Rejects a layout in which `cdk8s synth` would delete them. */
+  /** Rejects a layout in which `cdk8s synth` would delete them, or git would commit a secret. */
   public validate(states: readonly LocalState[]): readonly KvorumError[] {
+    return [...this.validateLayout(states), ...this.secretPaths(states).flatMap(validateUntrackedState)];
+  }
+
+  /**
+   * Keeps the states of stacks with secrets out of git, before Terraform writes them.
+   *
+   * @throws KV1545 if a .gitignore cannot be written.
+   */
+  public ignore(states: readonly LocalState[]): void {
+    try {
+      this.secretPaths(states).forEach(ignoreState);
+    } catch (e) {
+      throw writeError(e);
+    }
+  }
+
+  /**
+   * Moves them out of the emptied folder, from their default places next to `outdir`. It never replaces a file.
+   *
+   * @throws KV1545 if one cannot be moved.
+   */
+  public move(states: readonly LocalState[]): void {
+    const former = this.formerOutput;
+    if (former === undefined) return;
+    try {
+      for (const state of states) moveState(dirname(former), this.pathOf(state));
+      for (const { node } of markedClusters(this.app)) {
+        const from = join(former, node.path);
+        const paths = existsSync(from) ? readdirSync(from, { recursive: true, encoding: 'utf8' }) : [];
+        for (const path of paths.filter((one) => RUN_FILE.test(basename(one)))) {
+          moveFile(join(from, path), join(this.places.files, node.path, path));
+        }
+      }
+    } catch (e) {
+      throw writeError(e);
+    }
+  }
+
+  private validateLayout(states: readonly LocalState[]): readonly KvorumError[] {
     const { files, terraform, manifests } = this.places;
     const hasJournals = markedClusters(this.app).length > 0;
     const exposed = [
@@ -67,26 +106,8 @@ export class KeptFiles {
     return [new KvorumError(APP.emptiedFolder, undefined, details)];
   }
 
-  /**
-   * Moves them out of the emptied folder, from their default places next to `outdir`. It never replaces a file.
-   *
-   * @throws KV1545 if one cannot be moved.
-   */
-  public move(states: readonly LocalState[]): void {
-    const former = this.formerOutput;
-    if (former === undefined) return;
-    try {
-      for (const state of states) moveState(dirname(former), this.pathOf(state));
-      for (const { node } of markedClusters(this.app)) {
-        const from = join(former, node.path);
-        const paths = existsSync(from) ? readdirSync(from, { recursive: true, encoding: 'utf8' }) : [];
-        for (const path of paths.filter((one) => RUN_FILE.test(basename(one)))) {
-          moveFile(join(from, path), join(this.places.files, node.path, path));
-        }
-      }
-    } catch (e) {
-      throw writeError(e);
-    }
+  private secretPaths(states: readonly LocalState[]): readonly string[] {
+    return states.filter(({ hasSecrets }) => hasSecrets).map((state) => this.pathOf(state));
   }
 
   private pathOf({ stack, path }: LocalState): string {
@@ -98,14 +119,11 @@ export class KeptFiles {
   }
 }
 
-/** A state has keys, and git ignored it in its former place. */
+/** Git may have ignored the state in its former place. */
 function moveState(folder: string, to: string): void {
   const from = join(folder, basename(to));
   if (!existsSync(from) || existsSync(to)) return;
-  const ignore = join(dirname(to), '.gitignore');
-  const rules = existsSync(ignore) ? readFileSync(ignore, 'utf8') : '';
-  mkdirSync(dirname(to), { recursive: true });
-  if (!rules.includes(IGNORED_STATE)) appendFileSync(ignore, `${/[^\n]$/.test(rules) ? '\n' : ''}${IGNORED_STATE}\n`);
+  ignoreState(to);
   moveFile(`${from}.backup`, `${to}.backup`);
   moveFile(from, to);
 }

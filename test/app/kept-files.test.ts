@@ -83,7 +83,7 @@ describe('the folder that cdk8s empties', () => {
     expect(textsBelow('state')).toMatchObject({
       [JOURNAL]: before[JOURNAL],
       [JOURNAL.replace('.journal', '.sh')]: 'the script that has begun',
-      'prod/.gitignore': '/terraform.*.tfstate*\n',
+      'prod/.gitignore': '/terraform.prod-machines.tfstate*\n',
     });
     expect([`out/${STATE}`, `out/${JOURNAL}`].filter(existsSync)).toEqual([]);
   });

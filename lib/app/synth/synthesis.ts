@@ -33,7 +33,7 @@ import { stackDigestFiles } from './stack-digests';
 import type { StepPhase } from './step-phases';
 import { stepPhases } from './step-phases';
 import type { LocalState } from './terraform';
-import { renderStacks } from './terraform';
+import { markSecretStates, renderStacks } from './terraform';
 import type { TerraformHost } from './terraform-host';
 import { validatePlainSecrets } from './validate-plain-secrets';
 import type { ValueResolver } from './value-resolver';
@@ -132,7 +132,8 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
     for (const error of checkLateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));
-    return { files: pending, charts, steps, states: stacks.states ?? [], findings, errors: named };
+    const states = markSecretStates(stacks.states ?? [], pending);
+    return { files: pending, charts, steps, states, findings, errors: named };
   });
 }
 

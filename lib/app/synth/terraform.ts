@@ -29,6 +29,15 @@ export interface LocalState {
   readonly stack: string;
   /** Absolute, or relative to the stack's folder. */
   readonly path: string;
+  /** Whether Terraform reads a secret from the stack's folder, and so stores it. Known once all files are rendered. */
+  readonly hasSecrets?: boolean;
+}
+
+/** Adds `hasSecrets` to the states. */
+export function markSecretStates(states: readonly LocalState[], files: readonly PendingFile[]): readonly LocalState[] {
+  const withSecrets = files.filter(({ folder, secrets }) => folder === 'terraform' && secrets.length > 0);
+  const stacks = new Set(withSecrets.map(({ path }) => path.split('/')[1]));
+  return states.map((state) => ({ ...state, hasSecrets: stacks.has(state.stack) }));
 }
 
 /** The parts of cdktf that are needed. */

@@ -66,6 +66,7 @@ export function writeIgnoreFile(lock: OutputLock, folder: string, text: string):
   );
 }
 
-function lineFor(path: string): string {
+/** The rule that matches only this path. */
+export function lineFor(path: string): string {
   return `/${path.replace(/[\\*?[\] ]/g, '\\$&')}`;
 }

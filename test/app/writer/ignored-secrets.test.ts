@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { ApiObject, Chart } from 'cdk8s';
+import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../../lib/app';
 import { trackedFiles } from '../../../lib/app/writer/git-index';
@@ -179,4 +180,46 @@ it.each([
   expect(listed).toHaveLength(paths.length);
   expect([...trackedFiles(at('repo'))]).toEqual(listed);
   expect([...trackedFiles(at('repo/dist'))]).toEqual([`${'long/'.repeat(40)}x`, 'z', 'ключ 1']);
+});
+
+describe('a local Terraform state', () => {
+  const STATE = 'terraform.machines.tfstate';
+
+  beforeEach(() => {
+    mkdirSync(at('repo'));
+    git('init', '-q');
+  });
+
+  function synthStack(content: string | SecretValue): void {
+    const app = new ClusterApp({ outdir: at('repo/dist') });
+    new OutputFile(new TerraformStack(app, 'machines'), 'config', { path: 'host.ign', place: 'stack', content });
+    synth({}, app);
+  }
+
+  function runTerraform(): void {
+    for (const end of ['', '.backup', '.1736000000.backup']) write(`repo/${STATE}${end}`, 'hunter2');
+  }
+
+  it('stays out of git if its stack has a secret, and the rules of the user stay', () => {
+    write('repo/.gitignore', '/node_modules/');
+    for (let run = 0; run < 2; run++) synthStack(SecretValue.unsafePlainText('hunter2'));
+    runTerraform();
+    expect(tracked().filter((path) => !path.includes('.out/'))).toEqual(['.gitignore']);
+    expect(readFileSync(at('repo/.gitignore'), 'utf8')).toBe(`/node_modules/\n/${STATE}*\n`);
+  });
+
+  it('needs no line in the project of init', () => {
+    write('repo/.gitignore', '/terraform.*.tfstate*\n');
+    synthStack(SecretValue.unsafePlainText('hunter2'));
+    expect(readFileSync(at('repo/.gitignore'), 'utf8')).toBe('/terraform.*.tfstate*\n');
+  });
+
+  it('can be committed until its stack gets a secret', () => {
+    synthStack('public');
+    runTerraform();
+    expect(tracked()).toContain(STATE);
+    synthStack('still public');
+    expect(() => synthStack(SecretValue.unsafePlainText('hunter2'))).toThrow(/KV1582[^]*terraform.machines.tfstate/);
+    expect(readFileSync(at('repo/cdktf.out/stacks/machines/host.ign'), 'utf8')).toBe('still public');
+  });
 });
