@@ -21,9 +21,12 @@ export function isSecretKey(key: string): boolean {
 /** Words after which a line is not shown, as a regular expression that `sed -E` accepts, too. */
 export const SECRET_WORDS = 'pass|secret|token|bearer|bindpw|dockercfg|key-data|api-?key|stats +auth';
 
+// The lookbehind keeps the search from starting again at each letter of a short word.
+const BASE64_RUN = '(?<![a-z\\d+/])[a-z\\d+/]{16}';
+
 /** Matches every string that contains a secret, the name of one, or a reference to one. It only saves time. */
 export const SECRET_HINT = new RegExp(
-  `${SECRET_WORDS}|key|auth|bgp|accountjson|config(?:data|json)|@|hook|telegram|curl|gh[a-z]_|glpat|xox|[a-z\\d+/]{16}`,
+  `${SECRET_WORDS}|key|auth|bgp|accountjson|config(?:data|json)|@|hook|telegram|curl|gh[a-z]_|glpat|xox|${BASE64_RUN}`,
   'i',
 );
 

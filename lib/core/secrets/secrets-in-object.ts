@@ -163,7 +163,7 @@ function isNamedSecret({ value, path, key, shape, owner }: Leaf): boolean {
     (/(?:^|_)SECRET$/.test(key) && /[A-Z]/.test(value) && looksRandom(value)) ||
     parent === 'secureJsonData' ||
     (key === 'auth' && path.at(-3) === 'auths') ||
-    ((/hook/i.test(key) || /hook/i.test(parent + String(path.at(-3)))) && isUrlWithToken(value));
+    (isUrlWithToken(value) && (/hook/i.test(key) || /hook/i.test(parent + String(path.at(-3)))));
   return isNamed && !NAMES_ONLY.test(parent) && !isSetting(value);
 }
 

@@ -85,6 +85,7 @@ export function secretsInTextAndComments(text: string): readonly TextSpan[] {
 
 /** Sorts spans, and joins those that overlap. */
 export function mergeSpans(spans: readonly TextSpan[]): readonly TextSpan[] {
+  if (spans.length < 2) return spans;
   const merged: TextSpan[] = [];
   for (const { start, end } of spans.toSorted((a, b) => a.start - b.start)) {
     const last = start < (merged.at(-1)?.end ?? 0) ? merged.pop()! : { start, end };
