@@ -112,6 +112,25 @@ describeJourney('hosts-proxy', { judges: COMPANY_JUDGES }, (journey, { attached:
     await runPod('trusted', PARTNER_REGISTRY);
   });
 
+  step('delivers a changed secret, but neither a stale one nor over an edit on the host', async () => {
+    const PATH = '/etc/app-token';
+    const file = `{ path: '${PATH}', contents: SecretValue.fromFile('secrets/token'), mode: 0o600 }`;
+    const deliver = async (value: string, options = '') => {
+      write(join(journey.reader.project, 'secrets/token'), `secret-${value}`, 0o600);
+      const { code, stdout, stderr } = await journey.run(`npx kvorum apply --yes ${options}`);
+      expect(stdout).toContain(PATH);
+      expect(stdout + stderr).not.toMatch(/secret-(?:first|second|third|edited)/);
+      return [code, (await master.exec(`cat ${PATH}`)).trim()];
+    };
+    journey.edit(['parts: [', `parts: [{ name: 'token', bind: (machine) => machine.addFile(${file}) }, `]);
+    expect(await deliver('first')).toEqual([0, 'secret-first']);
+    expect(await deliver('second')).toEqual([0, 'secret-second']);
+    expect(await deliver('first')).toEqual([2, 'secret-second']);
+    await master.exec(`echo secret-edited > ${PATH}`);
+    expect(await deliver('third')).toEqual([2, 'secret-edited']);
+    expect(await deliver('third', '--overwrite-edits')).toEqual([0, 'secret-third']);
+  });
+
   step('gives only the API server a proxy, in a runbook', async () => {
     journey.addProps(`apiServerProxy: { url: 'http://${company.proxy}' }`);
     await apply();
