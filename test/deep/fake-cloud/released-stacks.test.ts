@@ -71,7 +71,8 @@ describeConformance('stacks that the last release applied', fakeCloudNeeds, () =
 
     step('grow the etcd disk without a stop', async () => {
       await project.edit('cluster.js', 'publicAddresses: true', 'publicAddresses: true, etcdDiskSize: 64');
-      expect(await project.kvorum('plan', 2)).toMatch(/master_0_etcd +size +32 -> 64 +the disk grows while/);
+      // The update's audit policy still waits for its runbook.
+      expect(await project.kvorum('plan', 3)).toMatch(/master_0_etcd +size +32 -> 64 +the disk grows while/);
       await project.apply(['prod-master-0']);
       expect(cloud.world.disk('prod-master-0-etcd').size).toBe(64);
       expect(disruptions()).toEqual([]);
