@@ -5,6 +5,7 @@ import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
 import { isAboutNodeChange } from './review/node-changes';
+import { isAboutReplacedSecret } from './secrets/host-secrets';
 import type { StatusFinding } from './status-findings';
 import { describeFinding, formatFinding, parseFindings } from './status-findings';
 import { formatCommand } from './tasks/command-line';
@@ -57,7 +58,8 @@ export async function healthProblems(run: ApplyRun): Promise<readonly string[]> 
   const findings = parseFindings(outcome.stdout);
   const problems = problemsIn(outcome);
   const isTolerated = (finding: StatusFinding): boolean =>
-    isBackupProblem(finding) || isAboutSilentWorker(run, finding) || isAboutNodeChange(run, finding);
+    isBackupProblem(finding) ||
+    [isAboutSilentWorker, isAboutNodeChange, isAboutReplacedSecret].some((isAbout) => isAbout(run, finding));
   const replacesCapacity = addsWorker(run.cluster) && problems.some((finding) => isAboutSilentWorker(run, finding));
   const blocking = problems.filter(
     (finding) => !isTolerated(finding) && !(replacesCapacity && LOST_PODS.includes(finding.id)),

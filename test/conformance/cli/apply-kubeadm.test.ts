@@ -137,6 +137,19 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       expect(await apply()).toMatchObject({ code: 2, installed: [], out: saying('w2  /etc/token was changed') });
     });
 
+    it.each([
+      ['although status reports that edit', '/etc/token', ['m0', 'w1', 'w2']],
+      ['unless status reports another file', '/etc/hosts', []],
+    ])('is overwritten with consent, %s', async (_, path, installed) => {
+      const message = `${path} differs from what was delivered`;
+      const finding = { id: 'file-changed', severity: 'problem', hosts: ['w2'], message, repair: { runbooks: [] } };
+      const report = `echo '${JSON.stringify({ findings: [finding] })}'; exit 4`;
+      toy.on('status', `grep -q '^install ' '${toy.at('hosts/log')}' || { ${report}; }`);
+      toy.write('token', 'second-token');
+      toy.write(`hosts/${ADDRESSES.w2}.edited`, '/etc/token\n');
+      expect(await apply('--overwrite-edits')).toMatchObject({ code: installed.length > 0 ? 0 : 1, installed });
+    });
+
     it('reaches a worker that was down with the next apply', async () => {
       await powerOff();
       toy.write('token', 'second-token');

@@ -127,7 +127,8 @@ describeJourney('hosts-proxy', { judges: COMPANY_JUDGES }, (journey, { attached:
     expect(await deliver('second')).toEqual([0, 'secret-second']);
     expect(await deliver('first')).toEqual([2, 'secret-second']);
     await master.exec(`echo secret-edited > ${PATH}`);
-    expect(await deliver('third')).toEqual([2, 'secret-edited']);
+    // The final status check reports the edit.
+    expect(await deliver('third')).toEqual([4, 'secret-edited']);
     expect(await deliver('third', '--overwrite-edits')).toEqual([0, 'secret-third']);
   });
 

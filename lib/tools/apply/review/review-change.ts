@@ -259,7 +259,7 @@ async function riskProblems(
     ),
   ];
   const needsHealth =
-    !isResumed && (options.runsAll || run.firstDeliveries.hasHostSecrets === true || changes.some(isRisky));
+    !isResumed && (options.runsAll || run.firstDeliveries.hostSecrets !== undefined || changes.some(isRisky));
   return needsHealth ? healthProblems(run) : [];
 }
 

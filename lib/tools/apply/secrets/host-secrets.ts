@@ -2,9 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { parseSecretEntries } from '../../../machine/installer/secret-entries';
+import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
 import type { HostChanges } from '../review/host-changes';
 import { isPlannedEntry } from '../review/host-changes';
+import type { StatusFinding } from '../status-findings';
 import type { Task } from '../tasks/tasks';
 import type { ComparedSecrets, Doubt, ProgramSecret, SecretChange } from './secret-change';
 import type { SecretHistory } from './secret-history';
@@ -43,11 +45,11 @@ export function compareHostSecrets(
   hosts: HostChanges,
   history: SecretHistory,
   isResumed: boolean,
-): ComparedSecrets {
+): ComparedSecrets<HostSecret> {
   const changed = new Map(hosts.changed.map((change) => [`${change.host} ${change.name}`, change]));
   const unseen = new Set(hosts.unseen.map(({ host }) => host));
   const matching: HostSecret[] = [];
-  const changes: SecretChange[] = [];
+  const changes: (HostSecret & SecretChange)[] = [];
   for (const secret of secrets) {
     const { host, entry } = secret;
     const age = history.ageOf(secret);
@@ -64,4 +66,13 @@ export function compareHostSecrets(
     else if (age === 'new' || !isPlanned) add();
   }
   return { matching, changes };
+}
+
+/** Whether a finding is about an edited or missing file whose secret this run replaces. It must not block the run. */
+export function isAboutReplacedSecret({ firstDeliveries }: ApplyRun, { id, hosts, message }: StatusFinding): boolean {
+  const { hostSecrets = [] } = firstDeliveries;
+  return (
+    ['file-changed', 'file-missing'].includes(id) &&
+    hostSecrets.some(({ host, entry }) => hosts.includes(host) && message.includes(entry))
+  );
 }

@@ -21,7 +21,7 @@ export interface SecretChange extends ProgramSecret {
 }
 
 /** The result of comparing secrets with a cluster. One that could not be compared is in neither list. */
-export interface ComparedSecrets {
+export interface ComparedSecrets<Secret = ProgramSecret> {
   readonly matching: readonly ProgramSecret[];
-  readonly changes: readonly SecretChange[];
+  readonly changes: readonly (Secret & SecretChange)[];
 }

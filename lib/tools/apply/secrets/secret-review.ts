@@ -8,6 +8,7 @@ import { keysOf } from '../tasks/manifest-objects';
 import type { FirstDeliveries } from '../tasks/select-tasks';
 import type { Task } from '../tasks/tasks';
 import { tasksOf } from '../tasks/tasks';
+import type { HostSecret } from './host-secrets';
 import { compareHostSecrets, listHostSecrets, updatesHosts } from './host-secrets';
 import { compareObjectSecrets, listObjectSecrets } from './object-secrets';
 import type { ComparedSecrets, Doubt, SecretChange } from './secret-change';
@@ -21,7 +22,7 @@ const DOUBTS: Readonly<Record<Doubt, string>> = {
   unreachable: 'has changed, but the host could not be compared',
 };
 
-const NOTHING: ComparedSecrets = { matching: [], changes: [] };
+const NOTHING: ComparedSecrets<HostSecret> = { matching: [], changes: [] };
 
 /** What `SecretReview` compares. */
 export interface SecretSources {
@@ -67,7 +68,7 @@ export class SecretReview {
   private constructor(
     private readonly run: ApplyRun,
     private readonly objects: ComparedSecrets,
-    private readonly hosts: ComparedSecrets,
+    private readonly hosts: ComparedSecrets<HostSecret>,
   ) {}
 
   /** Whether the cluster has another value of some secret. */
@@ -97,7 +98,7 @@ export class SecretReview {
     const ofHosts = this.hosts.changes.filter(({ key }) => !withheld.has(key));
     this.allowed = [...ofObjects, ...ofHosts];
     const approved = deliveries.approved.union(new Set(ofObjects.map(({ key }) => key))).difference(withheld);
-    return { ...deliveries, approved, withheld, hasHostSecrets: ofHosts.length > 0 };
+    return { ...deliveries, approved, withheld, ...(ofHosts.length > 0 && { hostSecrets: ofHosts }) };
   }
 
   /** Names the secrets that the run replaces. */

@@ -19,8 +19,8 @@ export interface FirstDeliveries {
   readonly untouched: ReadonlySet<string>;
   /** The hosts whose Nodes get other labels or taints, without consent and with it. Undefined if they were not compared. */
   readonly nodes?: { readonly changed: readonly string[]; readonly overwritten: readonly string[] };
-  /** Whether the hosts are updated for a changed secret. */
-  readonly hasHostSecrets?: boolean;
+  /** The entries of machine configs whose secrets are replaced. Undefined if there are none. */
+  readonly hostSecrets?: readonly { readonly host: string; readonly entry: string }[];
 }
 
 export const NO_FIRST_DELIVERIES: FirstDeliveries = {
@@ -60,7 +60,7 @@ export function selectTasks(cluster: ClusterOutput, selection: Selection, more: 
   const { skipsManifests, runsAll, unfinished } = selection;
   const deliveries = new Set([...cluster.rows.map(({ delivery }) => delivery), ...more]);
   if (hasUnfinishedStacks(cluster, unfinished)) deliveries.add('stack');
-  if (selection.firstDeliveries?.hasHostSecrets === true) deliveries.add('host update');
+  if (selection.firstDeliveries?.hostSecrets !== undefined) deliveries.add('host update');
   const changedHosts = new Set(
     cluster.rows.flatMap(({ target, delivery }) =>
       delivery === 'none' ? [] : (hostOfTarget(target, PLATFORMS) ?? []),
