@@ -29,14 +29,13 @@ export async function buildLayer({ binaries = {}, files = {}, texts = {}, links 
   const versions = Object.entries(binaries).map(([path, file]) => [path, realpathSync(file), statSync(file).mtimeMs]);
   const contents = Object.entries(files).map(([path, file]) => [path, readFileSync(file, 'utf8')] as const);
   contents.push(...Object.entries(texts));
-  const entry = await cached('layer', [versions, contents, links], async (folder) => {
+  const libraries = await findLibraries(Object.values(binaries));
+  const entry = await cached('layer', [versions, contents, links, ...libraries.keys()], async (folder) => {
     const root = join(folder, 'root');
     mkdirSync(join(root, 'tmp'), { recursive: true });
     chmodSync(join(root, 'tmp'), 0o1777);
     for (const [path, file] of Object.entries(binaries)) copyWithLoader(file, root, path);
-    for (const library of await findLibraries(Object.values(binaries))) {
-      cpSync(realpathSync(library), join(root, library));
-    }
+    for (const [path, file] of libraries) cpSync(realpathSync(file), join(root, path));
     for (const [path, content] of contents) write(join(root, path), content, 0o755);
     for (const [path, target] of Object.entries(links)) link(join(root, path), target);
     await must('tar', ['--create', '--file=layer.tar', '--remove-files', '--transform=s|^root|.|S', 'root'], {
@@ -48,8 +47,10 @@ export async function buildLayer({ binaries = {}, files = {}, texts = {}, links 
   return { archive, hash: readFileSync(join(entry, 'hash'), 'utf8'), size: statSync(archive).size };
 }
 
-async function findLibraries(binaries: readonly string[]): Promise<ReadonlySet<string>> {
+/** The libraries of this machine, by their paths in an image. That has no ld.so.cache, so only the system's folders are searched. */
+async function findLibraries(binaries: readonly string[]): Promise<ReadonlyMap<string, string>> {
   // ldd fails for static binaries.
   const { stdout } = await run('ldd', binaries);
-  return new Set(stdout.match(/\/\S+(?= \(0x)/g));
+  const files = stdout.match(/\/\S+(?= \(0x)/g) ?? [];
+  return new Map(files.map((file) => [file.replace(/^\/(?:opt|usr\/local)\/.*\//, '/usr/lib/'), file]));
 }

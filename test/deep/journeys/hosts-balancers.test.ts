@@ -65,7 +65,9 @@ const succeeds = async (host: Host, command: string): Promise<boolean> =>
   (await host.exec(`if { ${command}; } > /dev/null 2>&1; then echo yes; fi`)) !== '';
 const holds = (host: Host): Promise<boolean> => succeeds(host, `ip address show ${CARD} | grep -F ${VIRTUAL_IP}/`);
 const waitFor = (host: Host, command: string): Promise<void> =>
-  until(`${host.name}: ${command}`, () => succeeds(host, command), TWO_MINUTES);
+  until(`${host.name}: ${command}`, () => succeeds(host, command), TWO_MINUTES).catch(async (cause: Error) => {
+    throw new Error(`${cause.message}\n${await host.exec('journalctl --boot --lines 40')}`, { cause });
+  });
 const curl = (path: string): string => `curl --silent --insecure --no-buffer https://${VIRTUAL_IP}:6443${path}`;
 
 /** Waits until exactly one of these hosts has the virtual IP, and a request through it succeeds. */
