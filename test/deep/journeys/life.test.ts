@@ -47,8 +47,10 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
   });
 
   step('is taken over with a restart of only the API servers, and none when all of it is delivered again', async () => {
-    const state = async () => [await lab.execOn(NODES, PROCESSES), readFileSync(journey.kubeconfig, 'utf8')];
-    const withoutApiServers = (found: unknown) => JSON.stringify(found).replaceAll(/\d+ kube-apiserver(?:\\n)?/g, '');
+    const state = async () => [...(await lab.execOn(NODES, PROCESSES)), readFileSync(journey.kubeconfig, 'utf8')];
+    // The controller manager restarts with its API server.
+    const withoutApiServers = (found: readonly string[]) =>
+      found.map((text) => text.replaceAll(/^\d+ kube-(?:apiserver|controller)\n?/gm, '').trim());
     const released = await state();
     await journey.useLibrary();
     const shown = await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
