@@ -7,6 +7,7 @@ import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { until } from '../../judges/run';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
 import { describeJourney } from '../../lab/describe-journey';
+import { PRINT_ETCD } from '../../lab/host-state';
 import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
 import { buildLastRelease } from '../../lab/last-release';
 import { OLD_RELEASE } from '../../lab/releases';
@@ -14,7 +15,7 @@ import { deployShop, expectShopOpen } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
 import { tell } from '../../support/stderr';
 
-const PROCESSES = "pgrep --list-name '^(kube-|kubelet|etcd$|haproxy|keepalived|flanneld|coredns|containerd$)'";
+const PROCESSES = `pgrep --list-name '^(kube-|kubelet|haproxy|keepalived|flanneld|coredns|containerd$)'; ${PRINT_ETCD}`;
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
 
 describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUDGES }, (journey, step) => {
