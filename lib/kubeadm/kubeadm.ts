@@ -37,6 +37,7 @@ import { addPlannedHosts } from './hosts/hardening/kubelet-certificates';
 import { createSharedHostParts, hostParts } from './hosts/host-parts';
 import { clusterImages, upgradeImages } from './hosts/images';
 import { Membership } from './hosts/membership';
+import { rebootingHostsFile } from './hosts/reboots';
 import { applyScriptPath, renderApplyScript } from './installer/apply-script';
 import { renderBootGuide } from './installer/boot-guide';
 import { creationFiles } from './installer/creation-files';
@@ -122,7 +123,8 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    return clusterRunbooks(withoutAuditUpdate(this.planOf(context, input), context.deployed), context.deployed);
+    const plan = withoutAuditUpdate(this.planOf(context, input), context.deployed);
+    return [...clusterRunbooks(plan, context.deployed), ...rebootingHostsFile(context.chart, plan)];
   }
 
   /** The runbooks for a change of the masters, the version, or the settings of the control plane. */

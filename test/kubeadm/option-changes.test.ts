@@ -49,12 +49,12 @@ test.each<readonly [Props, string, string]>([
 test.each([
   ['settings of all kubelets', program({ kubelet: { maxPods: 200 } })],
   ['taints', program({}, { taints: [{ key: 'a', effect: 'NoSchedule' }] })],
-  ['reboots', program({ masterReboots: 'runbook' })],
+  ['reboots', program({ masterReboots: { day: 'Tue', start: '03:00' } })],
 ])('%s reach only new machines', (what, after) => {
   const { text, app } = changed(after, adopted(program(), folder()));
   expect(text).toContain('existing machines are not changed');
   expect(text).not.toContain('needs a runbook');
-  expect(existsSync(join(app.kvorumOutdir, 'lab/runbooks/update-masters.sh'))).toBe(what === 'reboots');
+  expect(existsSync(join(app.kvorumOutdir, 'lab/runbooks/update-masters.sh'))).toBe(what !== 'reboots');
 });
 
 test('explicit defaults and reordered names change nothing', () => {

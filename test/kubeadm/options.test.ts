@@ -5,15 +5,15 @@ import type { ExistingHostsProps, MultiMasterCluster } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { ClusterNetwork, ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
 import type { ApiServerFile, KubeadmProps } from 'kvorum/kubeadm';
-import { BlockDevice, DataDisk, KernelParameters, MachineOs, SystemdUnit, UpdateReboots } from 'kvorum/machine';
-import type { IMachine, IMachinePart, RebootWindow } from 'kvorum/machine';
+import { BlockDevice, DataDisk, KernelParameters } from 'kvorum/machine';
+import type { IMachinePart } from 'kvorum/machine';
 
 import { checkedContent } from '../../lib/kubeadm/configuration/api-server-files';
-import { textOf, unitOf } from '../machine/machines';
+import { textOf } from '../machine/machines';
 import { codesOf, errorOf } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import { silentStderr } from '../support/stderr';
-import { hosts, kubeadm, lab, MASTERS, WORKERS, OWN_IMAGE } from './clusters';
+import { hosts, kubeadm, lab, MASTERS, WORKERS } from './clusters';
 import { API_SERVER_FLAGS, ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from './refused-values';
 import { AUTHORIZATION_FILES } from './webhook-files';
 
@@ -319,84 +319,6 @@ describe('taints', () => {
     const of = (...taints: readonly unknown[]): readonly string[] =>
       said({}, { workers: [{ ...WORKERS[0]!, taints: taints as never }] });
     expect([of(taint, taint), of({ ...taint, effect: 'Never' }), of(null).length]).toEqual([['KV2004'], ['KV1204'], 1]);
-  });
-});
-
-describe('master reboots for updates', () => {
-  const contains = { ...OWN_IMAGE, crio: true, cniPlugins: '/usr/libexec/cni' };
-  const flatcar = { os: MachineOs.flatcar({ release: '4230.2.0', contains }) };
-  const fcos = { os: MachineOs.fedoraCoreOs({ ignition: '2.20.0', contains }) };
-  const window = { day: 'Sat', start: '23:30' } as const;
-  const ZINCATI = '/etc/zincati/config.d/90-reboots.toml';
-
-  it.each([flatcar, fcos])('must be configured on $os.name', (system) => {
-    expect([undefined, 'runbook' as const, window].map((masterReboots) => said({ masterReboots }, system))).toEqual([
-      ['KV6627'],
-      [],
-      [],
-    ]);
-  });
-
-  it('are off for masters, and only for them', () => {
-    const made = cluster({ masterReboots: 'runbook' }, flatcar);
-    expect(
-      ['master01', 'worker01'].map((host) => unitOf(made.machine(host).toButane(), 'locksmithd.service')?.mask),
-    ).toEqual([true, undefined]);
-    expect(fileOf(cluster({ masterReboots: 'runbook' }, fcos), 'master01', ZINCATI)).toBe(
-      '[updates]\nenabled = false\n',
-    );
-  });
-
-  it.each<[string, (RebootWindow | 'never' | undefined)[], string[]]>([
-    ['no setting', [undefined, undefined], ['KV6649']],
-    ['one window', [window, window], ['KV6649']],
-    ['their own windows', [window, { ...window, day: 'Mon' }], []],
-    ['no reboots', ['never', 'never'], []],
-  ])('two workers with %s', (_, windows, codes) => {
-    const workers = windows.map((one, i) => ({
-      name: `worker${i}`,
-      address: `10.150.0.17${i}`,
-      parts: one === undefined ? [] : [new UpdateReboots({ window: one })],
-    }));
-    expect(said({ masterReboots: 'runbook' }, { ...flatcar, workers })).toEqual(codes);
-  });
-
-  it('are set for Zincati on ALT Container OS, but only on request', () => {
-    expect(fileOf(cluster({ masterReboots: 'runbook' }), 'master01', ZINCATI)).toBe('[updates]\nenabled = false\n');
-    expect(fileOf(cluster({}), 'master01', ZINCATI)).toBe('');
-  });
-
-  it('are a day apart', () => {
-    const made = cluster({ masterReboots: window }, flatcar);
-    const starts = MASTERS.map(
-      ({ name }) => /WINDOW_START=(\w+ [\d:]+)/.exec(JSON.stringify(made.machine(name).toButane()))?.[1],
-    );
-    expect(starts).toEqual(['Sat 23:30', 'Sun 23:30', 'Mon 23:30']);
-    expect(fileOf(cluster({ masterReboots: window }, fcos), 'master03', ZINCATI)).toMatch(
-      /"periodic"[^]*days = \["Mon"\][^]*"23:30"[^]*length_minutes = 60/,
-    );
-  });
-
-  it.each([
-    ['00:40', ['KV6627']],
-    ['00:45', []],
-  ])('windows are checked for overlap across the end of the week: Monday %s', (start, codes) => {
-    const windows: readonly RebootWindow[] = [{ ...window, day: 'Sun' }, { day: 'Mon', start }, window];
-    expect(said({}, { ...flatcar, ...onMasters((i) => new UpdateReboots({ window: windows[i]! })) })).toEqual(codes);
-  });
-
-  const updateConf = (contents: string) => (machine: IMachine) =>
-    machine.addFile({ path: '/etc/flatcar/update.conf', contents, overwrite: true });
-  it.each([
-    [
-      'a masked unit',
-      (machine: IMachine) => machine.addUnit(new SystemdUnit({ name: 'locksmithd.service', masked: true })),
-      [],
-    ],
-    ['a strategy', updateConf('REBOOT_STRATEGY="off"\n'), []],
-    ['only a channel', updateConf('GROUP=lts\n'), ['KV6627']],
-  ])('a program with %s', (_, bind, codes) => {
-    expect(said({}, { ...flatcar, ...onMasters(() => ({ name: 'own', bind })) })).toEqual(codes);
   });
 });
 

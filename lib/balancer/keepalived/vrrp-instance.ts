@@ -161,6 +161,12 @@ export class VrrpInstance {
   public readonly _interface: string;
   /** @internal */
   public readonly _source: string;
+  /**
+   * The position of this host's address among those of all hosts. Undefined if there is no other host.
+   *
+   * @internal
+   */
+  public readonly _position: number | undefined;
 
   private constructor(
     private readonly props: PreemptingInstanceProps,
@@ -171,6 +177,8 @@ export class VrrpInstance {
     this.priority = props.priority;
     this._interface = props.interface;
     this._source = props.unicastSource;
+    const { unicastPeers: peers, unicastSource: own } = props;
+    this._position = peers.length === 0 ? undefined : peers.filter((peer) => peer < own).length;
     this.virtualAddresses = [...props.virtualAddresses];
     Object.defineProperty(this, MARK, { value: true });
   }

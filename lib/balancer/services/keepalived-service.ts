@@ -4,6 +4,7 @@ import { instance, object, optional, required, text } from '../../core/schema/sc
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import { claimVirtualAddress } from '../../machine/config/virtual-addresses';
 import type { PartDescription } from '../../roles/service-parts';
+import { claimRebootTurn } from '../../machine/parts/update-reboots';
 import { SystemdDropIn } from '../../systemd/unit';
 import { containerFiles } from './container-unit';
 import { addHealthChecker, CHECKER_FILES, HEALTH_FILE, HEALTH_UNIT } from './health-checker';
@@ -99,6 +100,8 @@ export class KeepalivedService implements IMachinePart {
     const { portToCheck } = this;
     machine.addFile({ path: KEEPALIVED_FILE, overwrite: true, contents: this.configuration, mode: 0o644 });
     for (const address of keepalived._addresses) claimVirtualAddress(machine, address);
+    const { _position: position, virtualAddresses } = keepalived._instances[0]!;
+    if (position !== undefined) claimRebootTurn(machine, virtualAddresses[0]!, position);
     const seconds = programs.images === undefined ? CHECKED_AFTER : CHECKED_AFTER_IN_CONTAINER;
     machine.addDropIn(new SystemdDropIn({ of: 'haproxy.service', name: '20-checked', ...afterFirstChecks(seconds) }));
     addProgramUnit(machine, programs, {

@@ -20,7 +20,7 @@ import { KubernetesVersion } from '../facts/kubernetes-version';
 import { PATCHES } from '../facts/paths';
 import { balancersOfMasters } from '../hosts/balancers';
 import { hostUpdatesOf } from '../hosts/host-updates';
-import { isUpdatedByRunbook } from '../hosts/master-reboots';
+import { isUpdatedByRunbook } from '../hosts/reboots';
 import { applyScriptPath } from '../installer/apply-script';
 import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { workersOf } from '../props/cluster-plan';

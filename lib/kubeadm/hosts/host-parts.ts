@@ -19,8 +19,8 @@ import { balancerServices } from './balancers';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { hardeningParts } from './hardening/parts';
 import { kubeletLabelParts, kubeletParts } from './kubelet-parts';
-import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
+import { createRebootParts } from './reboots';
 import { recordScript } from './record';
 
 /** A host's parts other than the unit that joins it to the cluster: runtime, binaries, kernel, names, files. */
@@ -43,7 +43,8 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
             before: ['kubelet.service', isFirst ? 'kvorum-init.service' : 'kvorum-join.service'],
           }),
         ]),
-    ...(isMaster ? [...shared.ofMasters, ...rebootParts(plan, host.name)] : shared.ofWorkers),
+    ...(isMaster ? shared.ofMasters : shared.ofWorkers),
+    ...shared.ofReboots(host),
     ...kubeletParts(plan.props, host),
     ...(host.machine?.os?.setup === 'installer' ? kubeletLabelParts(host) : []),
     ...hardeningParts(plan, host),
@@ -86,6 +87,7 @@ const ADMINISTRATOR = new LoginEnvironment({
 export interface SharedHostParts {
   /** The container runtime, which hosts with equal settings share. */
   readonly ofRuntime: (containerd: ContainerdSettings | undefined) => readonly IMachinePart[];
+  readonly ofReboots: (host: PlannedHost) => readonly IMachinePart[];
   readonly ofAll: readonly IMachinePart[];
   readonly ofMasters: readonly IMachinePart[];
   readonly ofWorkers: readonly IMachinePart[];
@@ -109,6 +111,7 @@ export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPl
   const ofWorkers = [new NodeFiles({ plan, isMaster: false, files: [] })];
   return {
     ofRuntime: sharedRuntimeParts(plan),
+    ofReboots: createRebootParts(plan),
     ofAll: ofAll.map(markSameOnAllHosts),
     ofMasters: ofMasters.map(markSameOnAllHosts),
     ofWorkers: ofWorkers.map(markSameOnAllHosts),

@@ -1,15 +1,14 @@
-import { rebootUnitOf } from '../../machine/parts/update-reboots';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import type { ContainerdReleaseOptions } from '../props/runtime/runtime-options';
 import type { HostUpdates } from '../runbooks/updates/host-updates';
 import { balancerServices } from './balancers';
+import { haveUpdaters } from './reboots';
 
 /** What `update-hosts` needs to know. Undefined if a host has an operating system that it cannot update. */
 export function hostUpdatesOf(plan: ClusterPlan): HostUpdates | undefined {
   const { hosts, props } = plan;
-  const hasUpdaters = hosts.every(({ machine }) => machine?.os !== undefined && rebootUnitOf(machine.os) !== undefined);
-  if (!usesInstaller(plan) && !hasUpdaters) return undefined;
+  if (!usesInstaller(plan) && !haveUpdaters(hosts)) return undefined;
   const grouped = Map.groupBy(
     hosts.filter(({ group }) => group !== undefined),
     ({ group }) => group!,

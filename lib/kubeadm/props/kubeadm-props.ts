@@ -295,7 +295,7 @@ export interface KubeadmProps {
    * When masters on Flatcar or Fedora CoreOS reboot for updates. `runbook`: only in `update-hosts` or `update-masters`. A
    * window: the first master in that one, and each other master a day after the one before.
    *
-   * @default - as soon as there is an update, with a warning
+   * @default - as `runbook`, on masters that have no `UpdateReboots` part or reboot strategy of their own
    */
   readonly masterReboots?: 'runbook' | RebootWindow;
   /**

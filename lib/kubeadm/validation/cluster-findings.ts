@@ -14,7 +14,6 @@ import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { CLUSTER } from '../facts/codes/cluster';
 import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from '../hosts/host-software';
 import { kubeletNeeds } from '../hosts/kubelet-parts';
-import { rebootAdvice } from '../hosts/master-reboots';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import type { AuditLogRetention } from '../props/kubeadm-props';
@@ -78,15 +77,12 @@ function checkMachines(chart: Construct, plan: ClusterPlan): readonly Finding[] 
   const machines = chart.node.findAll().filter((one): one is MachineConfig => one instanceof MachineConfig);
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const masters = machines.filter(({ host }) => byName.get(host)?.role === 'master');
-  const workers = machines.filter(({ host }) => byName.get(host)?.role === 'worker');
   const needs = machines.flatMap((machine) => {
     const host = byName.get(machine.host);
     return host === undefined ? [] : kubeletNeeds(props, host, machine);
   });
   return [
     ...unsetClocks(machines),
-    ...rebootAdvice('masters', masters),
-    ...rebootAdvice('workers', workers),
     ...btrfsAdvice(props, machines),
     ...containerdFileAdvice(plan, machines),
     ...auditDiskAdvice(props.auditLog ?? {}, masters),

@@ -70,14 +70,4 @@ export const PARTS = {
     fix: "listen on all addresses, or add new KernelParameters({ parameters: { 'net.ipv4.ip_nonlocal_bind': 1 } })",
     source: 'measured with haproxy 2.6',
   }),
-  holdersRebootTogether: defineFinding('machine', {
-    code: 'KV5735',
-    level: 'warning',
-    title: 'the hosts of a virtual address can reboot for updates at the same time',
-    explanation:
-      'Flatcar and Fedora CoreOS install each new release and reboot without asking. While all hosts of the address ' +
-      'are down, so is the address.',
-    fix: "give each another day: new UpdateReboots({ window: { day: 'Tue', start: '03:00' } })",
-    source: 'the documentation of Flatcar and of Fedora CoreOS',
-  }),
 } as const;

@@ -26,6 +26,7 @@ import type { MachineLuks, MachineRaid } from '../entries/volumes';
 import { validateForInstaller } from '../installer/validate';
 import { LastTranspiled } from './last-transpiled';
 import type { PartRecorder } from '../entries/recorder';
+import { REBOOT_SETTING } from '../parts/update-reboots';
 import type { IMachine, IMachinePart, MachineButane, MachineHostsEntry, MachineKernelArguments } from './machine';
 import type { MachineFact } from './machine-facts';
 import { checkMachineConfig } from './machine-checks';
@@ -36,7 +37,7 @@ import { MachineOutput } from './machine-output';
 import { PartCollection } from './part-collection';
 import type { PlatformLimit } from './platform';
 import { PLATFORM_LIMITS } from './platform';
-import { checkHolderReboots, checkVirtualAddresses } from './virtual-addresses';
+import { checkVirtualAddresses } from './virtual-addresses';
 
 export type { MachineConfigProps } from './machine-config-props';
 
@@ -115,7 +116,6 @@ export class MachineConfig extends Construct implements IMachine {
     Findings.of(this).addCheck(() => [
       ...this.staleText(),
       ...checkVirtualAddresses(this, collection.entries),
-      ...checkHolderReboots(this, () => this.node.root.node.findAll().filter((one) => one instanceof MachineConfig)),
       ...checkMachineConfig(this, collection.entries, this.output(), given.platform, given.pointer),
     ]);
     this.report(findings);
@@ -276,12 +276,13 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   /**
-   * The addresses that it holds only some of the time.
+   * Whether its automatic reboots for updates are turned off by `UpdateReboots`, or by default.
    *
    * @internal
    */
-  public get _virtualAddresses(): readonly string[] {
-    return this.collection.entries.facts('virtual-address').map(({ address }) => address);
+  public get _neverReboots(): boolean {
+    this.collection.deriveDefaults();
+    return this._setting(REBOOT_SETTING) === 'never';
   }
 
   /**
@@ -329,6 +330,7 @@ export class MachineConfig extends Construct implements IMachine {
   private output(): MachineOutput {
     const { host, os, pointer, limit, collection, transpiled } = this;
     const { entries, parts } = collection;
+    collection.deriveDefaults();
     const common = { host, os, pointer, limit, transpiled };
     if (this.form === 'flat') return new MachineOutput({ ...common, entries, layers: [] });
     const layers = parts

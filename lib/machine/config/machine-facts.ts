@@ -12,6 +12,10 @@ export type MachineFact =
   | { readonly type: 'seed' }
   /** A service binds the address when it starts. */
   | { readonly type: 'listener'; readonly address: string }
+  /** A runbook updates the machine's system. */
+  | { readonly type: 'updated-by-runbook' }
+  /** The machine's position, from 0, among machines that must not reboot together. */
+  | { readonly type: 'reboot-turn'; readonly turn: number }
   /** The machine holds the address only some of the time. */
   | { readonly type: 'virtual-address'; readonly address: string };
 

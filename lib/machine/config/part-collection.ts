@@ -6,6 +6,8 @@ import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { MACHINE } from '../codes/machine';
 import { MachineEntries } from '../entries/entries';
 import { PartRecorder } from '../entries/recorder';
+import { UpdateReboots } from '../parts/update-reboots';
+import { defaultReboots } from './default-reboots';
 import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
 import { recordedPart } from './shared-parts';
@@ -56,6 +58,14 @@ export class PartCollection {
   /** Like `add`, for entries of the machine itself. */
   public addOwn(action: (recorder: PartRecorder) => void): readonly Diagnostic[] {
     return this.take(this.record(this.path, action));
+  }
+
+  /** Adds the default for reboots, or removes it if a part has chosen since. Call it before the entries are written. */
+  public deriveDefaults(): void {
+    this.entries.derived = [];
+    const window = defaultReboots(this.os, this.entries);
+    if (window === undefined) return;
+    this.entries.derived = this.record(this.path, (machine) => new UpdateReboots({ window }).bind(machine)).entries;
   }
 
   private record(part: string, action: (recorder: PartRecorder) => void): PartRecorder {

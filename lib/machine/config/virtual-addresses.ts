@@ -1,12 +1,9 @@
 import type { IConstruct } from 'constructs';
 
 import type { Finding } from '../../core/errors/finding';
-import { markedClusterOf } from '../../topology/cluster-mark';
 import { PARTS } from '../codes/parts';
 import type { MachineEntries } from '../entries/entries';
 import type { IMachine } from './machine';
-import type { RebootingMachine } from './reboot-windows';
-import { findOverlappingReboots } from './reboot-windows';
 
 const NONLOCAL_BIND = 'the kernel parameter net.ipv4.ip_nonlocal_bind';
 
@@ -33,27 +30,4 @@ export function checkVirtualAddresses(scope: IConstruct, entries: MachineEntries
       scope,
       details: { message: 'haproxy binds to the virtual address, which this host may not hold', given },
     }));
-}
-
-/** A machine that may hold virtual addresses. */
-interface Holder extends IConstruct, RebootingMachine {
-  readonly host: string;
-  readonly _virtualAddresses: readonly string[];
-}
-
-/**
- * Reports, on the first of its machines, a virtual address whose machines can all reboot at once. A cluster checks its own
- * hosts.
- *
- * @param listMachines Returns all machines of the program.
- */
-export function checkHolderReboots(machine: Holder, listMachines: () => readonly Holder[]): readonly Finding[] {
-  if (markedClusterOf(machine) !== undefined) return [];
-  return machine._virtualAddresses.flatMap((address) => {
-    const holders = listMachines().filter((one) => one._virtualAddresses.includes(address));
-    if (holders[0] !== machine || findOverlappingReboots(holders).length < holders.length) return [];
-    const message = `the hosts of ${address} can reboot for updates at the same time`;
-    const given = holders.map(({ host }) => host).join(', ');
-    return [{ type: PARTS.holdersRebootTogether, scope: machine, details: { message, given } }];
-  });
 }

@@ -58,6 +58,8 @@ export class MachineEntries {
   private readonly paths = new PathSpace();
   private readonly given: Entry[] = [];
   private readonly defaults: Entry[] = [];
+  /** Defaults that depend on all other entries, and are replaced when those change. */
+  public derived: readonly Entry[] = [];
 
   /** The merged entries of a kind, in the order in which they were first added. Defaults come last. */
   public ofKind(kind: EntryKind): readonly MergedEntry[] {
@@ -66,7 +68,9 @@ export class MachineEntries {
   }
 
   private activeDefaults(): readonly Entry[] {
-    return this.defaults.filter(({ kind, key, yieldsTo = key }) => !this.has(kind, key) && !this.has(kind, yieldsTo));
+    return [...this.defaults, ...this.derived].filter(
+      ({ kind, key, yieldsTo = key }) => !this.has(kind, key) && !this.has(kind, yieldsTo),
+    );
   }
 
   /** The facts of a type that the parts have declared, in order. */

@@ -26,8 +26,8 @@ export interface RebootWindow {
 
 /** Props of `UpdateReboots`. */
 export interface UpdateRebootsProps {
-  /** When the machine may reboot automatically: in a weekly window, or `never`. */
-  readonly window: RebootWindow | 'never';
+  /** When the machine may reboot automatically: in a weekly window, `never`, or `always`, as soon as it has an update. */
+  readonly window: RebootWindow | 'never' | 'always';
   /**
    * The name of the part.
    *
@@ -47,11 +47,11 @@ export const REBOOT_WINDOW = object<RebootWindow>({
 });
 
 const PROPS = object<UpdateRebootsProps>({
-  window: required(either(oneOf(['never']), REBOOT_WINDOW)),
+  window: required(either(oneOf(['never', 'always']), REBOOT_WINDOW)),
   name: optional(text(LABEL_PATTERN)),
 });
 
-/** The setting that the part claims: `never`, or a window as `Mon 03:00 60`. */
+/** The setting that the part claims: `never`, `always`, or a window as `Mon 03:00 60`. */
 export const REBOOT_SETTING = 'the time of reboots for updates';
 
 /** The unit that reboots a system for updates; undefined if none is known to be enabled. */
@@ -60,19 +60,31 @@ export function rebootUnitOf(os: MachineOs): string | undefined {
 }
 
 /**
- * Controls when a machine reboots for operating system updates. Without this part, Flatcar and Fedora CoreOS reboot as
- * soon as there is a release. ALT Container OS gets the same Zincati settings as Fedora CoreOS.
+ * Declares the machine's position among machines that must not reboot together.
+ *
+ * @param group What they share, for example their virtual address.
+ */
+export function claimRebootTurn(machine: IMachine, group: string, turn: number): void {
+  machine.claimSetting(`the turn to reboot among the hosts of ${group}`, { type: 'reboot-turn', turn });
+}
+
+/**
+ * Controls when a machine reboots for updates of Flatcar or Fedora CoreOS. ALT Container OS gets the same Zincati
+ * settings as Fedora CoreOS.
+ *
+ * Without this part, the hosts of a cluster reboot only in its runbooks. Other hosts of a virtual address, and external
+ * etcd members, reboot on different days, from 01:00 to 02:00 UTC. Any other machine reboots as soon as it has an update.
  */
 export class UpdateReboots implements IMachinePart {
   /** The name of the part. */
   public readonly name: string;
-  private readonly window: Required<RebootWindow> | undefined;
+  private readonly window: Required<RebootWindow> | 'never' | 'always';
 
   /** @throws KV12xx for an invalid window. */
   public constructor(props: UpdateRebootsProps) {
     const { window, name = 'update-reboots' } = checkProps('', PROPS, props);
     this.name = name;
-    this.window = window === 'never' ? undefined : { ...window, minutes: window.minutes ?? 60 };
+    this.window = typeof window === 'string' ? window : { ...window, minutes: window.minutes ?? 60 };
   }
 
   /** Adds the entries of the part to a machine. */
@@ -81,12 +93,13 @@ export class UpdateReboots implements IMachinePart {
     if (machine.os.setup === 'installer') return;
     machine.claimSetting(
       REBOOT_SETTING,
-      window === undefined ? 'never' : `${window.day} ${window.start} ${window.minutes}`,
+      typeof window === 'string' ? window : `${window.day} ${window.start} ${window.minutes}`,
     );
+    if (window === 'always') return;
     if (machine.os.variant === 'fcos') {
-      const contents = FileText.toml({ updates: window === undefined ? { enabled: false } : periodic(window) });
+      const contents = FileText.toml({ updates: window === 'never' ? { enabled: false } : periodic(window) });
       machine.addFile({ path: '/etc/zincati/config.d/90-reboots.toml', overwrite: true, contents, mode: 0o644 });
-    } else if (window === undefined) {
+    } else if (window === 'never') {
       // Mask the unit instead of writing update.conf, which the user's program may need for the update channel and
       // server.
       machine.addUnit(new SystemdUnit({ name: LOCKSMITH, masked: true }));

@@ -2,6 +2,17 @@ import type { RunbookCatalogue } from '../../catalogue';
 
 /** The sentences about updates of the operating system. */
 export const HOST_UPDATES: RunbookCatalogue = {
+  'Automatic reboots are disabled': 'Автоматическая перезагрузка отключена',
+  'Flatcar: `masked`. Fedora CoreOS: `enabled = false`. Skip the hosts in `rebooting-hosts.txt`.':
+    'Во Flatcar: `masked`. В Fedora CoreOS: `enabled = false`. Пропустите хосты из `rebooting-hosts.txt`.',
+  'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml':
+    'снимите маску с locksmithd.service или удалите /etc/zincati/config.d/90-reboots.toml',
+  'automatic reboots for updates are on, so several hosts can be down at once. Turn them off: %s':
+    'включена автоматическая перезагрузка при обновлениях, поэтому несколько хостов могут стать недоступны одновременно. Отключите её: %s',
+  'an update of the operating system waits for a reboot. Install it: %s':
+    'обновление операционной системы ждёт перезагрузки. Установите его: %s',
+  'nothing has checked for updates of the operating system for more than 30 days. Install them: %s':
+    'обновления операционной системы не проверялись больше 30 дней. Установите их: %s',
   'A new release is downloaded and waits for the next boot. If there is none, continue with the next host. Fedora CoreOS gets the newest release of its stream, and skips the update barriers at which Zincati would stop.':
     'Новый релиз загружен и ждёт перезагрузки. Если его нет, переходите к следующему хосту. Fedora CoreOS получает самый новый релиз своего потока и пропускает промежуточные релизы (update barriers), на которых остановился бы Zincati.',
   'find out why the release does not boot before you update another host: `journalctl -b -1`':

@@ -41,10 +41,6 @@ export const KUBEADM: RunbookCatalogue = {
     'Первый ключ — {key}. Пропустите этот шаг, если в кластере нет шифрования.',
   'Updates the operating system of the masters, one at a time.':
     'Обновляет операционную систему master-узлов по одному.',
-  'Automatic reboots are disabled on the masters': 'Автоматическая перезагрузка master-узлов отключена',
-  'Flatcar: `masked`. Fedora CoreOS: `enabled = false`.': 'Во Flatcar: `masked`. В Fedora CoreOS: `enabled = false`.',
-  'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml':
-    'снимите маску с locksmithd.service или удалите /etc/zincati/config.d/90-reboots.toml',
   'The host has not rolled back to its old release': 'Хост не откатился на старый релиз',
   'The host runs the release that was staged.': 'Хост работает на релизе, который ждал перезагрузки.',
   'The API server presents a certificate with the new names': 'API-сервер предъявляет сертификат с новыми именами',

@@ -267,16 +267,6 @@ export const CLUSTER = {
     fix: 'add what the message names',
     source: 'kubelet',
   }),
-  ownReboots: defineFinding('kubeadm', {
-    code: 'KV6627',
-    level: 'warning',
-    title: 'masters can reboot for updates at the same time',
-    explanation:
-      'Flatcar and Fedora CoreOS install each new release and reboot without asking. Two masters can then be ' +
-      'down at once, and a broken release takes down all of them.',
-    fix: "set masterReboots: 'runbook', or give it a window",
-    source: 'the documentation of Flatcar and of Fedora CoreOS',
-  }),
   auditDisk: defineFinding('kubeadm', {
     code: 'KV6628',
     level: 'warning',
@@ -390,15 +380,5 @@ export const CLUSTER = {
       'restart takes longer, and its master may become NotReady.',
     fix: 'set `drainWatches: true`, which restarts running API servers one at a time, or `false` to keep them as they are',
     source: 'kube-apiserver',
-  }),
-  workerReboots: defineFinding('kubeadm', {
-    code: 'KV6649',
-    level: 'warning',
-    title: 'workers can reboot for updates at the same time',
-    explanation:
-      'Flatcar and Fedora CoreOS install each new release and reboot without a drain. All replicas of an application can ' +
-      'then be down at once.',
-    fix: "add new UpdateReboots({ window: 'never' }) to the parts and run update-hosts, or give each worker its own window",
-    source: 'the documentation of Flatcar and of Fedora CoreOS',
   }),
 } as const;

@@ -15,6 +15,7 @@ import type { RunbookText } from '../../../runbooks/text';
 import { extractBashMessages, text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { inBatches } from '../steps/batches';
+import { controlsReboots, disableAutomaticReboots } from './automatic-reboots';
 import type { HostUpdates } from './host-updates';
 import { IMAGE_UPDATER } from './image-updates';
 import { PACKAGE_UPDATER } from './package-updates';
@@ -57,6 +58,7 @@ export function updateHosts(cluster: KubeadmRunbookCluster, updates: HostUpdates
       checkMembers(cluster, { seconds: 300 }),
       checkKubectlTarget(),
       { ...waitForNode(masters[0]!), id: 'nodes', hosts, seconds: 300 },
+      ...(controlsReboots(cluster) ? [disableAutomaticReboots(hosts)] : []),
       findTools(['serving']),
       backUpBeforeRepair(cluster, 24),
       ...inBatches(workers, updates.maxUnavailable ?? 1, (host) => updateNode(updater, host, rebootWorker(host))),

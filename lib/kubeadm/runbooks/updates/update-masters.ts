@@ -1,18 +1,14 @@
-import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import { ONLY_ACCESS, requireNoAlerts } from '../../../runbooks/procedure';
 import { SINCE } from '../../../runbooks/script/option';
-import type { Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { checkMembers } from '../../../runbooks/steps/members';
 import { reboot } from '../../../runbooks/steps/processes';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { disableAutomaticReboots } from './automatic-reboots';
 import { IMAGE_UPDATER } from './image-updates';
-import source from './update-masters.sh';
-
-const BASH = new BashFile(source);
 
 /** Updates Flatcar or Fedora CoreOS on the masters. A broken release stops the run at the first master. */
 export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
@@ -26,7 +22,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
     steps: [
       // The previous run may have been interrupted while a master was booting.
       checkMembers(cluster, { seconds: 300 }),
-      disableAutoReboots(cluster),
+      disableAutomaticReboots(cluster.masterNames),
       findTools(['serving']),
       backUp(cluster),
       ...cluster.masters.flatMap((host) => [
@@ -37,21 +33,5 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
         checkMasterHealth(cluster, host),
       ]),
     ],
-  };
-}
-
-/** Disables automatic reboots. Machines created before `masterReboots` was set do not have it in their configs. */
-function disableAutoReboots({ masterNames }: KubeadmRunbookCluster): Step {
-  return {
-    ...BASH.step('no_own_reboots'),
-    id: 'reboots',
-    title: text('Automatic reboots are disabled on the masters'),
-    hosts: masterNames,
-    expect: text('Flatcar: `masked`. Fedora CoreOS: `enabled = false`.'),
-    look: 'cat /etc/zincati/config.d/90-reboots.toml || systemctl is-enabled locksmithd.service',
-    seconds: 30,
-    back: text('unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml'),
-    changesHost: true,
-    effects: [],
   };
 }

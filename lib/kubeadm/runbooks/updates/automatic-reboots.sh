@@ -1,5 +1,6 @@
-# Automatic reboots are disabled on the masters
+# Automatic reboots are disabled
 is_no_own_reboots() {
+  if grep -qsxF "$1" "$(dirname "$0")/@list@"; then echo 'yes: skipped: the program lets it reboot automatically' && return; fi
   on "$1" << 'HOST'
 if command -v update_engine_client > /dev/null; then
   answer test "$(readlink /etc/systemd/system/locksmithd.service)" = /dev/null
