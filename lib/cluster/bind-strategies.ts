@@ -45,7 +45,7 @@ export function bindStrategies(
   errors: ErrorCollector,
 ): BoundCluster {
   errors.demand(() => checkChoice(context.chart, choice));
-  const { infrastructure, audit, etcd, scheduler } = choice;
+  const { infrastructure, audit, etcd, scheduler, turnedOff } = choice;
   const reached = errors.attempt(() => {
     const planned = infrastructure === undefined ? { hosts: [] } : infrastructure.bindHosts(context);
     const hosts = checkHostPlan(context, planned, choice.distribution);
@@ -61,7 +61,7 @@ export function bindStrategies(
     errors.throwAll();
   }
   const { hosts, endpoint } = reached!;
-  const input = { audit, etcd, scheduler, hosts, endpoint, infrastructure };
+  const input = { audit, etcd, scheduler, turnedOff, hosts, endpoint, infrastructure };
   const distribution = errors.attempt(() =>
     checkDistributionPlan(context, choice.distribution.bindDistribution(context, input)),
   )!;

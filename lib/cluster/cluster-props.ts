@@ -14,7 +14,7 @@ import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
 import { BACKUP_FIELDS } from '../etcd/backup/backup-props';
 import { EtcdConnection } from '../etcd/connection';
-import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
+import type { ClusterOptions, EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
 import { TOPOLOGY } from '../topology/codes';
@@ -58,15 +58,15 @@ export interface MultiMasterClusterProps extends ChartProps {
    */
   readonly login?: ClusterLogin;
   /**
-   * The audit policy of the API server.
+   * The audit policy of the API server. `false` turns the audit log off on kubeadm.
    *
-   * @default - depends on the distribution; with Deckhouse the built-in rules and `AuditPolicy.recommended()`
+   * @default - `AuditPolicy.recommended()`, on Deckhouse next to its built-in rules; none with `ExistingKubeadm`
    */
-  readonly audit?: AuditPolicy;
+  readonly audit?: AuditPolicy | false;
   /**
    * The etcd backup, or an external etcd.
    *
-   * @default - a daily backup on Deckhouse, and none on kubeadm
+   * @default - etcd runs on the masters, with the distribution's backup
    */
   readonly etcd?: EtcdOptions;
   /**
@@ -116,7 +116,7 @@ const PROPS = object<Partial<MultiMasterClusterProps>>({
 });
 
 const ETCD = object<EtcdOptions>({
-  backup: OBJECT,
+  backup: optional(instance('an object, or false', (value) => value === false || isPlain(value))),
   external: optional(instance('an EtcdConnection of kvorum/etcd', (value) => value instanceof EtcdConnection)),
 });
 const { version: _version, image: _image, toolImage: _toolImage, ...BACKUP_OPTIONS } = BACKUP_FIELDS;
@@ -157,8 +157,22 @@ export function checkClusterProps(
   return REPLICAS.includes(given.replicas) ? given : { ...given, replicas: 3 };
 }
 
+/** The options for the distribution. */
+export function optionsOf({ audit, etcd, scheduler }: MultiMasterClusterProps): ClusterOptions {
+  const { backup, ...withoutBackup } = etcd ?? {};
+  return {
+    audit: audit === false ? undefined : audit,
+    etcd: etcd && { ...withoutBackup, ...(backup && { backup }) },
+    scheduler,
+    turnedOff: [
+      ...(audit === false ? (['audit'] as const) : []),
+      ...(backup === false ? (['etcd.backup'] as const) : []),
+    ],
+  };
+}
+
 function checkAudit(path: string, audit: unknown, errors: ErrorCollector): void {
-  const problem = audit === undefined ? undefined : auditPolicyProblem(path, 'audit', audit);
+  const problem = audit === undefined || audit === false ? undefined : auditPolicyProblem(path, 'audit', audit);
   if (problem !== undefined) errors.add(problem);
 }
 

@@ -15,6 +15,7 @@ import { Deckhouse } from '../deckhouse/deckhouse';
 import type { DeckhouseCluster } from '../deckhouse/deckhouse-cluster';
 import { hostsAfterDhctl } from '../deckhouse/nodes/cluster-hosts';
 import { DeckhouseRelease } from '../deckhouse/release';
+import { setDeployedJobs } from '../etcd/jobs/job-namespace';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { ROLES } from '../roles/codes';
 import { ExistingHosts } from '../roles/existing-hosts';
@@ -28,8 +29,9 @@ import { deployedCluster } from './app-lock';
 import { writeBackupScripts } from './backup-scripts';
 import { bindStrategies } from './bind-strategies';
 import type { MultiMasterClusterProps } from './cluster-props';
-import { checkClusterProps } from './cluster-props';
+import { checkClusterProps, optionsOf } from './cluster-props';
 import { CLUSTER } from './codes';
+import { deployedJobsOf } from './deployed-jobs';
 import { watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
@@ -92,9 +94,10 @@ export class MultiMasterCluster extends Chart {
     const given = checkClusterProps(path, props, errors);
     super(scope, id, given);
     this.replicas = given.replicas;
-    const { infrastructure, endpoint, audit, etcd, scheduler } = given;
+    const { infrastructure, endpoint } = given;
+    const options = optionsOf(given);
     this.infrastructure = infrastructure;
-    this.audit = audit;
+    this.audit = options.audit;
     const wantsRunbooks = given.runbooks !== false;
     this.context = new OwnedContext(this, given.replicas, wantsRunbooks);
     const taken: object[] = [];
@@ -111,8 +114,9 @@ export class MultiMasterCluster extends Chart {
       watchPlainApp(this);
       watchPlainSecrets(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
+      setDeployedJobs(this, deployedJobsOf(this.context));
       if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);
-      const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };
+      const choice = { distribution, infrastructure, endpoint, ...options };
       const cluster = withSecretTracking(secrets, () =>
         bindStrategies(this.context, choice, given.firstMaster, errors),
       );

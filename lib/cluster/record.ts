@@ -43,12 +43,14 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const network = descriptions.find((one) => one._network !== undefined)?._network;
   const imported = importedObjects(context, descriptions.find((one) => one._mayBeImported)?._mayBeImported);
   const digests = new OutputDigests(context.deployed, descriptions);
+  const defaulted = descriptions.flatMap(({ _defaulted = [] }) => _defaulted);
   const record: ClusterRecord = {
     library: LIBRARY_VERSION,
     tracked: {
       ...(Object.assign({}, ...descriptions.map(({ tracked }) => tracked)) as ClusterRecord['tracked']),
       ...sortsOf(stacks),
     },
+    ...(defaulted.length > 0 && { defaulted }),
     platform,
     ...(version === undefined ? {} : { version }),
     ...(kubernetes === undefined ? {} : { kubernetes }),

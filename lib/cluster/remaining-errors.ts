@@ -20,13 +20,13 @@ import type { OwnedContext } from './owned-context';
  * placeholders, and are omitted.
  */
 export function validateDistribution(context: OwnedContext, choice: ClusterChoice, errors: ErrorCollector): void {
-  const { distribution, audit, etcd, scheduler } = choice;
+  const { distribution, ...options } = choice;
   const hosts = Array.from({ length: context.masters }, (_, i) => {
     return { name: `master-${i}`, role: 'master' as const, address: HostAddress.NONE };
   });
   context.firstMaster = hosts[0];
   try {
-    const input = { audit, etcd, scheduler, hosts: { hosts }, endpoint: undefined, infrastructure: undefined };
+    const input = { ...options, hosts: { hosts }, endpoint: undefined, infrastructure: undefined };
     distribution.bindDistribution(context, input);
   } catch (e) {
     // A distribution from another package may crash on such hosts.

@@ -111,9 +111,9 @@ export class Deckhouse implements IDistribution {
   }
 
   /** Deckhouse makes its own backups, which have only a schedule and a folder. The other options are for their copies. */
-  public conflicts({ etcd }: ClusterChoice): readonly FindingDetails[] {
+  public conflicts({ etcd, turnedOff = [] }: ClusterChoice): readonly FindingDetails[] {
     const allowed = ['schedule', 'hostPath', 'offCluster', ...(etcd?.backup?.offCluster ? COPY_OPTIONS : [])];
-    return Object.keys(etcd?.backup ?? {})
+    const unknown = Object.keys(etcd?.backup ?? {})
       .filter((option) => !allowed.includes(option))
       .map((option) => ({
         message: `the etcd backup of Deckhouse has no option ${option}`,
@@ -122,6 +122,13 @@ export class Deckhouse implements IDistribution {
         allowed: allowed.join(', '),
         fix: COPY_OPTIONS.includes(option) ? 'remove it, or set offCluster' : 'remove it',
       }));
+    const switches = turnedOff.map((option) => ({
+      message: 'Deckhouse turns this off in a module setting',
+      property: option,
+      given: 'false',
+      fix: `remove it, and set \`controlPlaneManager: ${option === 'audit' ? NO_AUDIT : NO_BACKUP}\` on Deckhouse`,
+    }));
+    return [...unknown, ...switches];
   }
 
   /** Creates module settings, node groups, static nodes and the dhctl files. */
@@ -157,6 +164,9 @@ export class Deckhouse implements IDistribution {
     return { ...describeCluster(context, this.cluster.release, masters), _mayBeImported: hasImportedId };
   }
 }
+
+const NO_AUDIT = '{ apiserver: { auditPolicyEnabled: false, basicAuditPolicyEnabled: false } }';
+const NO_BACKUP = '{ etcd: { backup: { enabled: false } } }';
 
 /** The options of `etcd.backup` that are passed on to `DeckhouseArchiveCopy`. */
 const COPY_OPTIONS = [

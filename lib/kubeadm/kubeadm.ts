@@ -5,6 +5,7 @@ import { OutputFile } from '../core/output/output-file';
 import { checkProps } from '../core/schema/props';
 import { placeSecrets } from '../core/schema/snapshot';
 import type { SecretValue } from '../core/secrets/secret-value';
+import { markDefaultBackup } from '../etcd/backup/scheduled-backup';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
@@ -21,10 +22,17 @@ import {
   withUnknownAnonymousLimit,
 } from './changes/anonymous-requests';
 import { deliveredFiles } from './changes/changed-files';
-import { postponeAuditUpdate, withoutAuditUpdate } from './changes/audit-update';
 import { changePlans, clusterRunbooks } from './changes/cluster-runbooks';
+import {
+  choicesOf,
+  exemptionsForBackup,
+  withDefaultOptions,
+  withDefaultProps,
+  withoutNewDefaults,
+} from './changes/defaults';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { addMarkNodes } from './changes/mark-nodes';
+import { postponeDefaults } from './changes/postpone-defaults';
 import { limitsAnonymous } from './configuration/authentication';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
@@ -55,7 +63,7 @@ import { calicoSettings } from './props/network/calico';
 import { listEncryptionKeys } from './props/secrets/key-list';
 import type { KeyDigests } from './props/secrets/known-keys';
 import { keyDigests, requireKnownKeys } from './props/secrets/known-keys';
-import { caCertificates, listCaCertificates } from './props/secrets/ca-list';
+import { caCertificates, listCaCertificates, withSingleCas } from './props/secrets/ca-list';
 import { CHANGES } from '../changes/codes';
 import { changedCertificates } from '../changes/lock/certificate-digests';
 import { CA_LIST_FILE } from './runbooks/authorities/compare';
@@ -70,6 +78,8 @@ import { validateCluster } from './validation/validate-cluster';
  *
  * Each host gets everything that it needs to join. `kvorum apply` creates the control plane on the first master, then
  * the other masters join one at a time, then the workers.
+ *
+ * By default the cluster is hardened, has an audit log and scheduled backups, and renews its certificates.
  */
 export class Kubeadm implements IDistribution {
   /**
@@ -104,15 +114,17 @@ export class Kubeadm implements IDistribution {
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const secrets = { ...this.props.secrets };
     placeSecrets({ ...this.props, secrets }, context.chart.node.path, 'distribution');
-    const plan = this.planOf(context, input);
-    const controlPlane = controlPlaneOf(plan);
-    throwIfProblems(context.chart, validateCluster(plan, controlPlane));
-    reportCluster(context.chart, plan, controlPlane, context.deployed !== undefined);
-    addEtcdBackup(context.chart, input, plan.props);
+    const wanted = this.planOf(context, input);
+    const controlPlane = controlPlaneOf(wanted);
+    throwIfProblems(context.chart, validateCluster(wanted, controlPlane));
+    reportCluster(context.chart, wanted, controlPlane, context.deployed !== undefined);
+    const plan = this.nextPlanOf(context, input, wanted);
+    const backup = addEtcdBackup(context.chart, plan.input, plan.props);
+    if (backup !== undefined && input.etcd?.backup === undefined) markDefaultBackup(context.chart, backup);
     addPlannedHosts(context.chart, plan);
     const ca = this.props.secrets.kubernetesCa.certificate;
     return {
-      machines: this.machines(context, plan, controlPlane),
+      machines: this.machines(context, plan, plan === wanted ? controlPlane : controlPlaneOf(plan)),
       ca,
       steps: joinSteps(context, plan, addMarkNodes(context, plan)),
       isRunning: this.props.phase === 'steady',
@@ -123,7 +135,7 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    const plan = withoutAuditUpdate(this.planOf(context, input), context.deployed);
+    const plan = this.formerPlanOf(context, input, this.planOf(context, input));
     return [...clusterRunbooks(plan, context.deployed), ...rebootingHostsFile(context.chart, plan)];
   }
 
@@ -152,21 +164,35 @@ export class Kubeadm implements IDistribution {
   }
 
   /** The cluster after its next change. */
-  private nextPlanOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
-    return postponeAuditUpdate(this.planOf(context, input), context.deployed, (plan) => plansOf(context, plan));
+  private nextPlanOf(
+    context: ClusterContext,
+    input: DistributionInput,
+    plan = this.planOf(context, input),
+  ): ClusterPlan {
+    return postponeDefaults(plan, this.formerPlanOf(context, input, plan), (next) => plansOf(context, next));
   }
 
-  private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
+  /** The cluster without the new defaults that it does not have yet. */
+  private formerPlanOf({ deployed }: ClusterContext, { audit }: DistributionInput, plan: ClusterPlan): ClusterPlan {
+    return withoutNewDefaults(plan, { ...this.props, audit }, deployed);
+  }
+
+  /** The cluster that the program describes, with all defaults. */
+  private planOf(context: ClusterContext, options: DistributionInput): ClusterPlan {
     const { deployed } = context;
-    const { encryption, encryptionKeyNumber = 1 } = this.props;
+    const props = withDefaultProps(this.props, deployed);
+    const input = withDefaultOptions(context, options, props);
+    const { encryption, encryptionKeyNumber = 1 } = props;
     const layout = layoutOf(context, input);
-    const given = withVerifiableCa(this.props.secrets, layout);
+    const given = withVerifiableCa(props.clientCa === 'signing' ? withSingleCas(props.secrets) : props.secrets, layout);
     const plan = {
       ...layout,
       hosts: hostsWithGroupOptions(input.hosts),
-      hardening: hardeningOf(context, input, this.props),
+      hardening: hardeningOf(props, exemptionsForBackup(context, input)),
+      hasSigningCa: true,
+      choices: choicesOf(context, input, this.props),
       props: {
-        ...withDefaultSoftware(context.chart, this.props, input),
+        ...withDefaultSoftware(context.chart, props, input),
         secrets: requireKnownKeys(given, deployed?.keys, encryptionKeyNumber),
       },
     };
@@ -192,7 +218,7 @@ export class Kubeadm implements IDistribution {
         details: { message: `${file} differs from the certificate that the running cluster has` },
       }));
     if (context._hasRunbooks !== false) {
-      const content = listCaCertificates(certificates);
+      const content = listCaCertificates(secrets, plan.input.etcd?.external === undefined);
       new OutputFile(files, 'ca-list', { path: `${context.folder}/${CA_LIST_FILE}`, content });
     }
     if (encryption !== 'none' && context._hasRunbooks !== false && plan.input.etcd?.external === undefined) {

@@ -61,6 +61,12 @@ export interface ClusterDescription {
    */
   readonly _unknown?: readonly UnknownPart[];
   /**
+   * The keys of the fields that a new cluster has only by default.
+   *
+   * @internal
+   */
+  readonly _defaulted?: readonly string[];
+  /**
    * Whether an object may have been taken over with a running cluster, so that another tool may own it.
    *
    * @internal

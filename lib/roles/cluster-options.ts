@@ -27,11 +27,11 @@ export interface EtcdBackupOptions extends Omit<EtcdBackupProps, 'version' | 'im
 /** Options of the cluster's etcd. */
 export interface EtcdOptions {
   /**
-   * The etcd backup.
+   * The scheduled etcd backup. `false` turns it off on kubeadm.
    *
-   * @default - depends on the distribution
+   * @default - daily on Deckhouse, every 6 hours with `Kubeadm`, and none with `ExistingKubeadm`
    */
-  readonly backup?: EtcdBackupOptions;
+  readonly backup?: EtcdBackupOptions | false;
   /**
    * An external etcd, for example `ExternalEtcd.connection`.
    *
@@ -42,12 +42,14 @@ export interface EtcdOptions {
 
 /** Options of a cluster that its distribution implements. */
 export interface ClusterOptions {
-  /** The audit policy of the API server; undefined if the program does not set it. */
+  /** The audit policy of the API server; undefined if the program sets none. */
   readonly audit?: AuditPolicy | undefined;
   /** The etcd options; undefined if the program does not set them. */
-  readonly etcd?: EtcdOptions | undefined;
+  readonly etcd?: (EtcdOptions & { readonly backup?: EtcdBackupOptions }) | undefined;
   /** Scheduler extenders; undefined if there are none. */
   readonly scheduler?: readonly SchedulerExtender[] | undefined;
+  /** The options that the program sets to `false`. They are undefined above, and must not get a default. */
+  readonly turnedOff?: readonly ClusterOption[] | undefined;
 }
 
 /**

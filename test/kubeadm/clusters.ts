@@ -33,7 +33,7 @@ export function keepBootstrapping(app: ClusterApp, cluster: MultiMasterCluster):
     Findings.of(cluster).acknowledge('KV6607', 'the test is about another change');
 }
 
-/** The distribution of a cluster that is yet to be made, with changes. */
+/** The distribution of a cluster that is yet to be made, with changes. It is not hardened, so that a test sees only its own files. */
 export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
   const distribution = new Kubeadm({
     kubernetesVersion: KubernetesVersion.of('1.36.3'),
@@ -42,7 +42,8 @@ export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
     programs: KubernetesPrograms.inImage(),
     runtime: ContainerRuntime.crio(),
     network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
-    drainWatches: false,
+    hardening: false,
+    clientCa: 'signing',
     ...change,
   });
   if ({ phase: 'bootstrap', ...change }.phase === 'bootstrap') bootstrapping.add(distribution);
@@ -61,7 +62,7 @@ export function hosts(change: Partial<ExistingHostsProps> = {}): ExistingHosts {
   });
 }
 
-/** Three masters and a worker, with a balancer on each. */
+/** Three masters and a worker, with a balancer on each. Without `etcd` it has no backup, whose findings would be in every test. */
 export function lab(
   app: ClusterApp,
   distribution: Kubeadm = kubeadm(),
@@ -74,6 +75,7 @@ export function lab(
     distribution,
     infrastructure: hosts(),
     endpoint,
+    ...(distribution instanceof Kubeadm && { etcd: { backup: false } }),
     ...change,
   });
   keepBootstrapping(app, cluster);

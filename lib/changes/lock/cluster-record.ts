@@ -104,6 +104,13 @@ export interface ClusterRecord {
    * @default - none
    */
   readonly unknown?: readonly string[];
+  /**
+   * The fields that only a new cluster gets without being asked, so that an adopted one may lack them. Only the record of a
+   * cluster that is not in the lock has this list.
+   *
+   * @default - none
+   */
+  readonly defaulted?: readonly string[];
   /** Its distribution, for example `Deckhouse`. */
   readonly platform: string;
   /**
@@ -258,6 +265,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   program: optional(text(DIGEST)),
   tracked: optional(map(list(text()))),
   unknown: optional(list(text())),
+  defaulted: optional(list(text())),
   platform: required(text()),
   version: optional(text()),
   kubernetes: optional(text()),

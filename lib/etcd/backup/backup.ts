@@ -11,12 +11,13 @@ import { validateEtcdImage, warnOfPatch } from '../image';
 import { createCronJob, validateSchedule } from '../jobs/cron-job';
 import { createCronJobAlerts } from '../jobs/cron-job-alerts';
 import { endpointOfNode, validateCronJob } from '../jobs/cron-job-props';
+import { defaultJobNamespace } from '../jobs/job-namespace';
 import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
 import { checkCopy } from './copy-rules';
 import { clusterNameOf } from './off-cluster';
-import { registerScheduledBackup } from './scheduled-backup';
+import { registerScheduledBackup, removeDefaultBackup } from './scheduled-backup';
 import { createStorageSecret } from './storage-access';
 
 /**
@@ -42,9 +43,18 @@ export class EtcdBackup extends Construct {
   public constructor(scope: Construct, id: string, props: EtcdBackupProps) {
     const path = pathOf(scope, id);
     const named = checkProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, validateValue);
+    removeDefaultBackup(scope);
     super(scope, id);
+    const namespace = named.namespace ?? defaultJobNamespace(this, named.name ?? id);
     const endpoint = endpointOfNode(named.ipFamily);
-    const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
+    const filled: FilledBackupProps = {
+      ...BACKUP_DEFAULTS,
+      name: id,
+      restoreImage: named.image,
+      endpoint,
+      ...named,
+      namespace,
+    };
     this._hostPath = filled.hostPath;
     const cluster = clusterNameOf(this);
     this.resource = createCronJob(this, 'Resource', filled, backupPod(filled, cluster));

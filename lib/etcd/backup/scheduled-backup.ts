@@ -24,3 +24,19 @@ export function registerScheduledBackup(backup: ScheduledBackup): void {
   const cluster = markedClusterOf(backup.cronJob);
   if (cluster !== undefined) listeners.get(cluster)?.(backup);
 }
+
+const defaults = new WeakMap<IConstruct, IConstruct>();
+
+/** Marks the backup that a cluster has without being asked. One that the program adds later replaces it. */
+export function markDefaultBackup(cluster: IConstruct, backup: IConstruct): void {
+  defaults.set(cluster, backup);
+}
+
+/** Removes the default backup of the cluster that a scope belongs to, if it has one. */
+export function removeDefaultBackup(scope: IConstruct): void {
+  const cluster = markedClusterOf(scope);
+  const backup = cluster && defaults.get(cluster);
+  if (cluster === undefined || backup === undefined) return;
+  cluster.node.tryRemoveChild(backup.node.id);
+  defaults.delete(cluster);
+}

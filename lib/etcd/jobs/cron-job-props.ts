@@ -85,7 +85,7 @@ export interface EtcdCronJobProps {
   /**
    * Namespace of the objects.
    *
-   * @default - the namespace of the chart
+   * @default - the namespace of the chart. In a cluster without one, `kube-system`, unless the lock has the job elsewhere
    */
   readonly namespace?: string;
   /**

@@ -12,6 +12,7 @@ import type { EtcdCronJobProps } from './cron-job-props';
 import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, endpointOfNode, validateCronJob } from './cron-job-props';
 import source from './defragmentation.sh';
 import type { VolumeMount } from './pod';
+import { defaultJobNamespace } from './job-namespace';
 import { container, hostPath, scriptContainer, WORK } from './pod';
 import { ASK, buildShellScript, NUMBER } from './shell-functions';
 
@@ -69,7 +70,8 @@ export class EtcdDefragmentation extends Construct {
     const path = pathOf(scope, id);
     const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateCronJob);
     super(scope, id);
-    const filled = { ...DEFAULTS, name: id, endpoint: endpointOfNode(named.ipFamily), ...named };
+    const namespace = named.namespace ?? defaultJobNamespace(this, named.name ?? id);
+    const filled = { ...DEFAULTS, name: id, endpoint: endpointOfNode(named.ipFamily), ...named, namespace };
     this.resource = createCronJob(this, 'Resource', { ...filled, program: 'etcd-defragmentation' }, podSpec(filled));
     if (filled.alerts !== undefined)
       createCronJobAlerts(this, [this.resource], { ...filled, ...filled.alerts, urgent: false });

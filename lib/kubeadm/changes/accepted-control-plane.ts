@@ -15,7 +15,8 @@ import type { ClusterPlan } from '../props/cluster-plan';
 import type { KubeadmProps } from '../props/kubeadm-props';
 import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/settings/accepted';
 import { ANONYMOUS_FIELD } from './anonymous-requests';
-import { describeCluster, HARDENING_FIELD, recordedServers } from './describe-cluster';
+import { describeCluster, HARDENING_FIELD, recordedServers, SIGNING_CA_FIELD } from './describe-cluster';
+import { hostChangesOf } from './host-setup';
 import { recordedFiles, recordedProp } from './recorded-props';
 
 /**
@@ -31,6 +32,8 @@ export function installedControlPlane(plan: ClusterPlan, deployed: ClusterRecord
     upgraded: settingsOf(upgraded, deployed, []),
     laterFiles: laterFiles(upgraded.props),
     state: stateOf(plan, deployed),
+    choices: plan.choices,
+    hostChanges: deployed && hostChangesOf(plan, changedProps(plan, deployed)),
   };
 }
 
@@ -86,11 +89,14 @@ function inOrderOf(planned: unknown, recorded: unknown): unknown {
 /** The plan with the lock's values. It is only good for flags and volumes, because the lock has no file contents. */
 function acceptedPlan(plan: ClusterPlan, deployed: ClusterRecord): ClusterPlan {
   const { fields, version } = deployed;
+  const { unread } = plan.choices;
   const hasAudit = fields['kubeadm audit']?.value !== STORED.none;
   return {
     ...plan,
     masters: recordedHosts(deployed, 'master'),
-    hardening: Object.hasOwn(fields, HARDENING_FIELD) ? { exemptNamespaces: [] } : undefined,
+    hardening:
+      Object.hasOwn(fields, HARDENING_FIELD) || unread.includes('hardening') ? { exemptNamespaces: [] } : undefined,
+    hasSigningCa: Object.hasOwn(fields, SIGNING_CA_FIELD),
     input: { ...plan.input, audit: hasAudit ? (plan.input.audit ?? AuditPolicy.recommended()) : undefined },
     props: {
       ...plan.props,
@@ -98,6 +104,7 @@ function acceptedPlan(plan: ClusterPlan, deployed: ClusterRecord): ClusterPlan {
         RECORDED_PROPS.map((name) => [name, inOrderOf(plan.props[name], recordedProp(deployed, name))]),
       ),
       ...(version !== undefined && { kubernetesVersion: KubernetesVersion.of(version) }),
+      ...(unread.includes('clientCa') && { clientCa: plan.props.clientCa }),
       files: recordedFiles(deployed),
     },
   };
@@ -108,6 +115,7 @@ const RECORDED_PROPS: readonly (keyof KubeadmProps)[] = [
   'apiServerProxy',
   'auditLog',
   'certSANs',
+  'clientCa',
   'drainWatches',
   'encryption',
   'extraArgs',

@@ -172,7 +172,7 @@ export function upgradePlans(
  * new machines.
  */
 const IN_MANIFESTS =
-  /^kubeadm (apiServerProxy|audit|auditLog|certSANs|drainWatches|endpointNames|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
+  /^kubeadm (apiServerProxy|audit|auditLog|certificateRenewal|certSANs|clientCa|drainWatches|endpointNames|folders|nodeFailure|signingCa|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
 /** Settings that reach running masters through the API server's files. */
 const IN_FILES = /^kubeadm (files|fileContents|oidc)\b/;
@@ -211,7 +211,7 @@ function hardeningPlans(
   const changed = changedFields(deployed, { fields, tracked }).filter((key) => key !== ANONYMOUS_FIELD);
   if (!changed.some((key) => key.startsWith(HARDENING_FIELD))) return undefined;
   // The comparison with the lock rejects turning it off.
-  if (plan.hardening === undefined) return [];
+  if (plan.hardening === undefined) return Object.hasOwn(deployed.fields, HARDENING_FIELD) ? [] : undefined;
   // The new manifests would have these changes, but the masters would lack their files or binaries.
   const other = changed.find((key) => IN_CONFIGURATION.includes((fields[key] ?? deployed.fields[key])!.change));
   if (other !== undefined) {

@@ -45,18 +45,24 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
     certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
   };
   const ofSchema = describeBySchema(plan, KUBEADM_PROPS, given);
+  const unread = plan.choices.unread.map((name) => `kubeadm ${name}` as const);
+  const fields = {
+    ...ofSchema.fields,
+    ...endpointFields(plan),
+    ...hardeningFields(plan),
+    ...(plan.hasSigningCa && {
+      [SIGNING_CA_FIELD]: { value: true, change: 'is set when the cluster is made' as const },
+    }),
+    ...fileContentFields(plan, deployed),
+    ...nodeFields(plan),
+  };
   const description = {
     ...ofSchema,
     tracked: { kubeadm: [...(ofSchema.tracked?.kubeadm ?? []), 'endpointNames'] },
-    fields: {
-      ...ofSchema.fields,
-      ...endpointFields(plan),
-      ...hardeningFields(plan),
-      ...fileContentFields(plan, deployed),
-      ...nodeFields(plan),
-    },
+    fields: Object.fromEntries(Object.entries(fields).filter(([key]) => !unread.some((one) => one === key))),
     _network: recordedNetwork(network),
-    _unknown: unknownFileContents(plan, deployed),
+    _unknown: [...unknownFileContents(plan, deployed), ...unread],
+    _defaulted: deployed === undefined ? plan.choices.defaulted.map((name) => `kubeadm ${name}`) : [],
   };
   if (!usesInstaller(plan)) return description;
   return {
@@ -71,6 +77,9 @@ function endpointFields({ endpoint }: ClusterPlan): Readonly<Record<string, Reco
   const value = endpoint.certSans.filter((name) => name !== endpoint.host && name !== '127.0.0.1').sort();
   return value.length === 0 ? {} : { 'kubeadm endpointNames': { value, change: 'is set when the cluster is made' } };
 }
+
+/** A record has this field if the controller managers sign with `SIGNING_CA_FILE`. The string is stored in locks. */
+export const SIGNING_CA_FIELD = 'kubeadm signingCa';
 
 /** The key of the option `hardening` in a record. */
 export const HARDENING_FIELD = 'kubeadm hardening';

@@ -8,6 +8,7 @@ import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { digestOf } from '../../core/digest';
 import { withoutAbsent } from '../../core/schema/fields-at';
+import { reviseDefaultRows } from './default-rows';
 import { machineConfigEffect } from './machine-config-effects';
 import { withManualAdvice } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
@@ -48,7 +49,10 @@ export const KUBEADM_RULES = {
   labelsZone,
   reviseFields: (rows, records) =>
     reviseNodeRows(
-      reviseUnsavedEditsRow(reviseUpgradeRows(rows.map(withShortCa).map(withManualAdvice), records), records),
+      reviseUnsavedEditsRow(
+        reviseUpgradeRows(reviseDefaultRows(rows.map(withShortCa).map(withManualAdvice), records), records),
+        records,
+      ),
       records,
     ),
   presenceEffect: (key, { after }) =>

@@ -1,7 +1,4 @@
 import { digestOf } from '../../core/digest';
-import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem } from '../../core/errors/diagnostic';
-import { CLUSTER } from '../facts/codes/cluster';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { KubeadmProps } from '../props/kubeadm-props';
 import { checkedContent } from './api-server-files';
@@ -12,7 +9,8 @@ import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
 /** Longer than two load balancer checks, so that the balancer stops sending requests before the server closes its port. */
 const DRAIN = '10s';
-const WATCH_FLAG = 'shutdown-watch-termination-grace-period';
+/** The flag of `drainWatches`. */
+export const WATCH_FLAG = 'shutdown-watch-termination-grace-period';
 /** Together with `DRAIN`, it is below the 30 seconds after which the kubelet kills the server. */
 const WATCH_DRAIN = '5s';
 const DEFAULT_EVICTION = '5m';
@@ -38,18 +36,6 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
       : [fileFlag(AUTHENTICATION_FLAG, 'authentication', authentication.path, authentication.content)]),
     ownSettings(props),
   ]);
-}
-
-/** Warns unless the program has decided how a stopping API server treats its watches. */
-export function shutdownAdvice(props: KubeadmProps): readonly Diagnostic[] {
-  if (props.drainWatches !== undefined || hasWatchFlag(props)) return [];
-  return [
-    problem(
-      CLUSTER.slowShutdown,
-      'distribution.drainWatches',
-      'a stopping API server waits up to a minute for its watches',
-    ),
-  ];
 }
 
 /** The program's own value takes precedence. */

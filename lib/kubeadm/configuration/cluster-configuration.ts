@@ -4,6 +4,7 @@ import type { ComponentFile, ComponentSettings, Flag } from './component';
 import { mergeSettings, plainFlags } from './component';
 import { hardenedSettings } from './hardened-components';
 import { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
+import { signingCaSettings } from './signing-ca';
 
 /** A document of kubeadm's configuration. */
 export type Document = Readonly<Record<string, unknown>>;
@@ -32,13 +33,18 @@ export interface ControlPlane {
 export function controlPlaneOf(plan: ClusterPlan): ControlPlane {
   const { kubernetesVersion, nodeFailure } = plan.props;
   return {
-    apiServer: mergeSettings([apiServerSettings(plan), hardenedSettings(plan, 'apiServer')]),
+    apiServer: mergeSettings([
+      apiServerSettings(plan),
+      hardenedSettings(plan, 'apiServer'),
+      signingCaSettings(plan, 'apiServer'),
+    ]),
     controllerManager: mergeSettings([
       plainFlags({
         'flex-volume-plugin-dir': kubernetesVersion.mountsFlexVolumes ? VOLUME_PLUGINS : undefined,
         'node-monitor-grace-period': nodeFailure?.grace,
       }),
       hardenedSettings(plan, 'controllerManager'),
+      signingCaSettings(plan, 'controllerManager'),
     ]),
     scheduler: mergeSettings([schedulerSettings(plan), hardenedSettings(plan, 'scheduler')]),
   };

@@ -17,7 +17,8 @@ import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
 import { givenNodeOptions } from '../../topology/node-options';
-import { postponeAuditUpdate } from '../changes/audit-update';
+import { withoutAuditUpdate } from '../changes/audit-update';
+import { postponeDefaults } from '../changes/postpone-defaults';
 import { addEtcdBackup } from '../configuration/etcd-backup';
 import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
@@ -116,7 +117,9 @@ export class ExistingKubeadm implements IDistribution {
     const [host, port = API_SERVER_PORT] = this.props.controlPlaneEndpoint?.split(':') ?? [];
     const api = host === undefined ? input.endpoint : { host, port: Number(port), certSans: [] };
     const plan = { ...layoutOf(context, input, api), props: this.props };
-    return postponeAuditUpdate(plan, context.deployed, (next) => this.plansOf(next, context.deployed!));
+    return postponeDefaults(plan, withoutAuditUpdate(plan, context.deployed), (next) =>
+      this.plansOf(next, context.deployed!),
+    );
   }
 
   private plansOf(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {

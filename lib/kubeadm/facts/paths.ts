@@ -8,6 +8,8 @@ export const STATE = '/var/lib/kvorum';
 export const CA_FILE = '/etc/kubernetes/pki/ca.crt';
 /** The original CAs and keys. kubeadm's own folder is rebuilt from them when a join is retried. */
 export const SEEDS = `${FOLDER}/pki`;
+/** The first certificate of `CA_FILE`, without its chain. */
+export const SIGNING_CA_FILE = `${SEEDS}/signing/ca.crt`;
 /** The kubeconfig that gives a joining host the API address and its CA. */
 export const DISCOVERY_FILE = `${FOLDER}/discovery.conf`;
 /** A host's patches to its kubelet configuration. */

@@ -16,9 +16,10 @@ import { ADMIN_CONFIG } from '../facts/paths';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../props/installed-hosts';
 import { balancerServices } from './balancers';
+import { CertificateRenewal } from './certificate-renewal';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { hardeningParts } from './hardening/parts';
-import { kubeletLabelParts, kubeletParts } from './kubelet-parts';
+import { KUBELET_CLIENT_CA, kubeletLabelParts, kubeletParts } from './kubelet-parts';
 import { NodeFiles } from './node-files';
 import { createRebootParts } from './reboots';
 import { recordScript } from './record';
@@ -48,13 +49,15 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
     ...kubeletParts(plan.props, host),
     ...(host.machine?.os?.setup === 'installer' ? kubeletLabelParts(host) : []),
     ...hardeningParts(plan, host),
+    ...(isMaster && plan.props.certificateRenewal === true ? [new CertificateRenewal(plan, host.name)] : []),
+    ...(plan.props.clientCa === 'signing' ? [KUBELET_CLIENT_CA] : []),
     ...(isFirst && (network.path ?? network.text) !== undefined ? [new NetworkManifest(plan)] : []),
   ];
 }
 
 /** The hosts whose names and addresses every host gets. */
 function listedHosts({ props, hosts }: ClusterPlan): readonly PlannedHost[] {
-  return props.hostsFile === 'masters' ? hosts.filter(({ role }) => role === 'master') : hosts;
+  return props.hostsFile === 'all' ? hosts : hosts.filter(({ role }) => role === 'master');
 }
 
 function hostsEntry({ name, address }: PlannedHost): readonly MachineHostsEntry[] {
@@ -63,7 +66,7 @@ function hostsEntry({ name, address }: PlannedHost): readonly MachineHostsEntry[
 
 /** kubeadm and sudo look up the host's own name. */
 function ownHostsEntry({ props }: ClusterPlan, host: PlannedHost): readonly IMachinePart[] {
-  const entries = props.hostsFile === 'masters' && host.role !== 'master' ? hostsEntry(host) : [];
+  const entries = props.hostsFile !== 'all' && host.role !== 'master' ? hostsEntry(host) : [];
   return entries.length === 0 ? [] : [new HostsEntries({ name: 'own-hosts-entry', entries })];
 }
 

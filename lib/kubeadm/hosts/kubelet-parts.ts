@@ -12,7 +12,7 @@ import { labelsOf } from '../configuration/node-configuration';
 import { CLUSTER } from '../facts/codes/cluster';
 import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../facts/kernel-parameters';
 import { RESTORED_LABELS } from '../facts/node-labels';
-import { KUBELET_LABELS, PATCHES } from '../facts/paths';
+import { KUBELET_LABELS, PATCHES, SIGNING_CA_FILE } from '../facts/paths';
 import type { KubeadmProps } from '../props/kubeadm-props';
 
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
@@ -27,6 +27,18 @@ const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
     machine.addFile({
       path: SWAP_PATCH,
       contents: FileText.json({ failSwapOn: false }),
+      mode: 0o644,
+      overwrite: true,
+    }),
+});
+
+/** Makes the kubelet accept only clients of the cluster's own CA. The patch with the program's settings sorts after it. */
+export const KUBELET_CLIENT_CA: IMachinePart = markSameOnAllHosts({
+  name: 'kubelet-client-ca',
+  bind: (machine: IMachine) =>
+    machine.addFile({
+      path: `${PATCHES}/kubeletconfiguration-client-ca+merge.json`,
+      contents: FileText.json({ authentication: { x509: { clientCAFile: SIGNING_CA_FILE } } }),
       mode: 0o644,
       overwrite: true,
     }),

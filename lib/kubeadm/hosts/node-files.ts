@@ -3,8 +3,9 @@ import { tidyPem } from '../../core/values/saved-text';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { ComponentFile } from '../configuration/component';
 import { discoveryFile } from '../configuration/node-configuration';
-import { CA_FILE, DISCOVERY_FILE, PATCHES, SEEDS } from '../facts/paths';
+import { CA_FILE, DISCOVERY_FILE, PATCHES, SEEDS, SIGNING_CA_FILE } from '../facts/paths';
 import type { ClusterPlan } from '../props/cluster-plan';
+import { signingCertificate } from '../props/secrets/ca-list';
 
 const OWNER_ONLY = 0o600;
 const READABLE = 0o644;
@@ -34,6 +35,9 @@ export class NodeFiles implements IMachinePart {
     // Balancers read it before kubeadm has run.
     write(CA_FILE, secrets.kubernetesCa.certificate, READABLE);
     write(`${SEEDS}/ca.crt`, secrets.kubernetesCa.certificate, READABLE);
+    if (isMaster ? plan.hasSigningCa : plan.props.clientCa === 'signing') {
+      write(SIGNING_CA_FILE, signingCertificate(secrets), READABLE);
+    }
     write(DISCOVERY_FILE, discoveryFile(plan), OWNER_ONLY);
     if (!isMaster) return;
     for (const [path, secret] of masterSecrets(plan))

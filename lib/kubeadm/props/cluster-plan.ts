@@ -1,6 +1,7 @@
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { HostPlan, PlannedHost } from '../../roles/plans';
 import type { DistributionInput } from '../../roles/roles';
+import type { Choices } from '../facts/risky-defaults';
 import type { Hardening } from './hardening';
 import type { FilledKubeadmProps } from './kubeadm-props';
 
@@ -32,6 +33,9 @@ export interface ClusterPlan extends ClusterLayout {
   readonly props: FilledKubeadmProps;
   /** Undefined if the cluster is not hardened. */
   readonly hardening?: Hardening | undefined;
+  /** Whether the masters have `SIGNING_CA_FILE`. A cluster of 0.5.0 lacks it until its control plane is reconfigured. */
+  readonly hasSigningCa: boolean;
+  readonly choices: Choices;
   /** The key that still encrypts the running cluster's Secrets, while the program specifies a new one. */
   readonly formerKey?: { readonly number: number; readonly key: SecretValue };
 }

@@ -1,5 +1,3 @@
-import type { ClusterContext } from '../../roles/cluster-context';
-import type { DistributionInput } from '../../roles/roles';
 import type { KubeadmProps } from './kubeadm-props';
 import type { ClusterNetwork } from './network/cluster-network';
 import { workloadNamespaces } from './network/manifest';
@@ -10,17 +8,18 @@ export interface Hardening {
   readonly exemptNamespaces: readonly string[];
 }
 
-/** The hardening of a cluster; undefined if it has none. */
+/**
+ * The hardening of a cluster; undefined if it has none.
+ *
+ * @param ofJobs The namespaces that the cluster's own etcd jobs need.
+ */
 export function hardeningOf(
-  { chart }: ClusterContext,
-  { etcd }: DistributionInput,
-  { hardening = false, network }: KubeadmProps,
+  { hardening = true, network }: KubeadmProps,
+  ofJobs: readonly string[],
 ): Hardening | undefined {
   if (hardening === false) return undefined;
   const own = hardening === true ? [] : (hardening.exemptNamespaces ?? []);
-  const backup = etcd?.external === undefined ? etcd?.backup : undefined;
-  const ofBackup = backup === undefined ? [] : [backup.namespace ?? chart.namespace ?? 'default'];
-  return { exemptNamespaces: [...new Set(['kube-system', ...networkNamespaces(network), ...ofBackup, ...own])].sort() };
+  return { exemptNamespaces: [...new Set(['kube-system', ...networkNamespaces(network), ...ofJobs, ...own])].sort() };
 }
 
 /** A manifest in an image cannot be read here. Those of Calico and Cilium use kube-system. */

@@ -181,12 +181,25 @@ export interface KubeadmProps {
   readonly network: ClusterNetwork;
   /**
    * Hardens the cluster: the settings of the CIS Kubernetes Benchmark, kubelet certificates that the API server verifies,
-   * Pod Security `baseline`, and automatic renewal of the control-plane certificates. A running cluster adopts it with the
-   * runbook `harden-cluster`.
+   * and Pod Security `baseline`. A running cluster gets it with the runbook `harden-cluster`, and cannot turn it off again.
    *
-   * @default false
+   * @default - true; a running cluster keeps what it has
    */
   readonly hardening?: boolean | KubeadmHardening;
+  /**
+   * Whether each master renews its control-plane certificates 90 days before they expire. Otherwise the API stops after a year,
+   * unless an upgrade or the runbook `renew-certificates` has renewed them.
+   *
+   * @default true
+   */
+  readonly certificateRenewal?: boolean;
+  /**
+   * Which certificates of `pki/ca.crt` the API servers and kubelets trust for clients. `signing`: only the first, which is the
+   * cluster's own CA. `chain`: all, so that every CA below the same root can issue an administrator's certificate.
+   *
+   * @default - `signing`; a running cluster keeps what it has
+   */
+  readonly clientCa?: 'signing' | 'chain';
   /**
    * The Service network.
    *
@@ -254,7 +267,7 @@ export interface KubeadmProps {
    * Whether a stopping API server ends its watches within 5 seconds, with `shutdown-watch-termination-grace-period`. Otherwise it
    * waits for them for a minute, or until it is killed. A change restarts the API servers, one at a time.
    *
-   * @default - false, with the warning KV6642. `kvorum init` sets true
+   * @default true
    */
   readonly drainWatches?: boolean;
   /**
@@ -279,7 +292,7 @@ export interface KubeadmProps {
    */
   readonly certSANs?: readonly string[];
   /**
-   * How much of the audit log the masters keep. It needs `audit` of the cluster.
+   * How much of the audit log the masters keep. Rejected with `audit: false`.
    *
    * @default - 30 days, and at most 1.1 GB
    */
@@ -349,7 +362,7 @@ export interface KubeadmProps {
    * Which hosts are listed in /etc/hosts and bypass the runtime's proxy. With `masters`, a host lists the masters and, in /etc/hosts,
    * itself. A new worker then changes no other worker, and restarts nothing. Kubernetes reaches kubelets by their addresses.
    *
-   * @default 'all'
+   * @default 'masters'
    */
   readonly hostsFile?: 'all' | 'masters';
   /**
@@ -411,6 +424,8 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
       object<KubeadmHardening>({ exemptNamespaces: optional(list(text(LABEL_PATTERN), { unique: true })) }),
     ),
   ),
+  certificateRenewal: optional(flag(), { ...SET_ONCE, platformDefault: 'false' }),
+  clientCa: optional(oneOf(['signing', 'chain']), { ...SET_ONCE, platformDefault: 'chain' }),
   serviceSubnet: optional(text(NETWORK_FORM), { platformDefault: '10.96.0.0/12', change: 'refused' }),
   dnsDomain: optional(text(SUBDOMAIN_PATTERN), { platformDefault: 'cluster.local', change: 'refused' }),
   imageRepository: optional(

@@ -21,6 +21,7 @@ import { NODE_REGISTRATIONS } from './node-registration';
 import type { InstalledControlPlane } from './settings/accepted';
 import { withSettingsCheck } from './settings/status';
 import source from './status/checks.sh';
+import { withOpenChoices } from './status/choices';
 import renewalSource from './status/renewal.sh';
 import repairs from './status/repairs.sh';
 import type { HostUpdates } from './updates/host-updates';
@@ -270,7 +271,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const { status, ...others } = buildScriptParts(given);
-    const compared = controlPlane === undefined ? status : withCaCheck(status);
+    const compared = controlPlane === undefined ? status : withOpenChoices(withCaCheck(status), controlPlane.choices);
     const parts = { ...others, status: withSettingsCheck(compared, kubernetes, controlPlane) };
     const { certificatesDir, etcdDataDir } = given;
     super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });

@@ -44,6 +44,7 @@ import { restoreAdminAccess } from './repairs/restore-admin-access';
 import { saveSettings } from './save-settings';
 import type { InstalledControlPlane } from './settings/accepted';
 import { withAcceptedSettings } from './steps/accepted-settings';
+import { withHostChanges } from './steps/host-files';
 import { withInstaller } from './steps/installer-steps';
 import { withEditsConfirmed } from './steps/manual-edits';
 import { withoutMembers } from './steps/masters-alone';
@@ -253,7 +254,8 @@ export class KubeadmRunbooks extends Runbooks {
    * @internal
    */
   public _reconfigureWithFiles(props: ReconfigureControlPlaneProps, files: readonly NewFile[]): Plan | Refusal {
-    return this._plan(reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), files));
+    const procedure = reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props), files);
+    return this._plan(withHostChanges(this._cluster, procedure, this._cluster.controlPlane?.hostChanges));
   }
 
   /**

@@ -7,7 +7,6 @@ import { asWarning } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { MachineConfig } from '../../machine/config/machine-config';
-import { shutdownAdvice } from '../configuration/api-server';
 import { findUnmountedFiles } from '../configuration/api-server-files';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
@@ -52,7 +51,6 @@ export function reportCluster(
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
     ...versionAdvice(plan.props),
-    ...shutdownAdvice(plan.props),
     ...hardeningAdvice(plan),
     ...findPossiblyNewNames(plan),
     ...findUnmountedFiles(plan.props, apiServer),

@@ -94,7 +94,7 @@ function idleOptions({ props, input }: ClusterPlan): readonly Diagnostic[] {
   const idle = (option: keyof KubeadmProps, message: string): readonly Diagnostic[] =>
     props[option] === undefined ? [] : [problem(CLUSTER.idleOption, `distribution.${option}`, message)];
   return [
-    ...(input.audit === undefined ? idle('auditLog', 'the cluster has no `audit`') : []),
+    ...(input.audit === undefined ? idle('auditLog', 'the cluster has no audit log') : []),
     ...(props.encryption === 'none' ? idle('encryptionKeyNumber', 'the cluster has no encryption') : []),
   ];
 }

@@ -22,13 +22,13 @@ export function validateHardening(plan: ClusterPlan): readonly Diagnostic[] {
   return [
     ...unplanned.map(({ name }) =>
       problem(type, 'infrastructure', `${name} has no fixed address, which its kubelet certificate needs`, {
-        fix: 'give it one, or leave out `hardening`',
+        fix: 'give it one, or set `hardening: false`',
       }),
     ),
     ...findTurnedOff(plan, 'serverTLSBootstrap', 'rotate-server-certificates').map((property) =>
       problem(type, property, 'the kubelet would not request the certificate that `hardening` needs', {
         given: 'false',
-        fix: 'leave the setting out',
+        fix: 'leave the setting out, or set `hardening: false`',
       }),
     ),
   ];
@@ -42,12 +42,8 @@ export function hardeningAdvice(plan: ClusterPlan): readonly Diagnostic[] {
     problem(HARDENING.weakened, property, message, { fix });
   const isDefaultListed = typeof props.hardening === 'object' && props.hardening.exemptNamespaces?.includes('default');
   const ofProgram: readonly (Diagnostic | false)[] = [
-    input.audit === undefined &&
-      warn(
-        'audit',
-        'the cluster has no audit log, which the CIS benchmark requires',
-        'set audit: AuditPolicy.recommended()',
-      ),
+    input.turnedOff?.includes('audit') === true &&
+      warn('audit', 'the cluster has no audit log, which the CIS benchmark requires', 'remove `audit: false`'),
     hasOwnFlag(props, 'apiServer', ADMISSION_FLAG) &&
       warn(
         'distribution.hardening',
@@ -59,7 +55,7 @@ export function hardeningAdvice(plan: ClusterPlan): readonly Diagnostic[] {
       warn(
         'distribution.hardening',
         'the namespace default is exempt from Pod Security, because the etcd backup or the Pod network runs in it',
-        "move them, for example with namespace: 'kube-system' of the cluster",
+        "move them, for example with etcd: { backup: { namespace: 'kube-system' } }",
       ),
   ];
   const ofFlags = (Object.keys(HARDENED_FLAGS) as Component[]).flatMap((component) =>

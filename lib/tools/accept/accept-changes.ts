@@ -8,12 +8,14 @@ import { Lock } from '../../changes/lock/lock';
 import { withUnknown } from '../../changes/lock/unknown-parts';
 import { EMERGENCY_FILE } from '../../core/errors/emergency';
 import { isPlain } from '../../core/schema/type-guards';
+import { hasUnreadDefaults } from '../../kubeadm/changes/running-defaults';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
+import { withRunningDefaults, withUnreadDefaults } from './adopted-defaults';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { rejectOutdatedStacks } from './outdated-stacks';
 import { withRunningState } from './running-state';
@@ -93,7 +95,7 @@ export function acceptChanges(
   }
   const program = digestOfProgram(outputPath(values));
   return known.reduce((next, [{ name, folder, wanted }, change]) => {
-    const { moved: _moved, ...record } = wanted;
+    const { moved: _moved, defaulted: _defaulted, ...record } = wanted;
     const keys = keysIn(folder) ?? change?.deployed.keys;
     if (keys !== undefined) Object.assign(record, { keys });
     // The program's digest is not recorded with runbook changes: once their held values are accepted, the same program
@@ -101,7 +103,8 @@ export function acceptChanges(
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) {
       // Nothing shows that the nested charts and the Pod network were ever applied.
-      const adopted = adoptedRecord(name, withUnknown({ ...record, unsent: undefined }, ['unsent']), context, out);
+      const assumed = withUnreadDefaults(withUnknown({ ...record, unsent: undefined }, ['unsent']), wanted);
+      const adopted = adoptedRecord(name, assumed, context, out);
       return next.with(
         name,
         context === undefined ? adopted : withRunningState(name, adopted, new Kubectl(context), out),
@@ -112,9 +115,10 @@ export function acceptChanges(
     if (values.adopt === true && context === undefined) return next;
     if (values.adopt === true) {
       const { formerly } = change;
+      const read = adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out);
       return next._revised(
         formerly,
-        adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out),
+        hasUnreadDefaults(read) ? withRunningDefaults(formerly, read, new Kubectl(context), out) : read,
       );
     }
     rejectOutdatedStacks(name, folder);

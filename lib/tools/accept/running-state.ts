@@ -4,6 +4,7 @@ import { withoutHosts } from '../../plan/delivered-changes';
 import { CommandError } from '../system/errors';
 import type { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
+import { withRunningDefaults } from './adopted-defaults';
 import { readSetting } from './cluster-facts';
 import { withFacts } from './corrections';
 
@@ -41,7 +42,8 @@ const VERSIONS: Readonly<Record<string, VersionSource>> = {
  * @throws CommandError if the cluster is unreachable, or lacks a master of the program.
  */
 export function withRunningState(name: string, record: ClusterRecord, kubectl: Kubectl, out: TextSink): ClusterRecord {
-  return withRunningVersion(name, withRunningNodes(name, record, kubectl, out), kubectl, out);
+  const running = withRunningVersion(name, withRunningNodes(name, record, kubectl, out), kubectl, out);
+  return withRunningDefaults(name, running, kubectl, out);
 }
 
 /** Whether a Node is the machine of a host. Its name may differ, as Deckhouse takes it from the machine. */

@@ -54,8 +54,8 @@ export interface ApplyOptions extends DowngradeConsent {
   /** Asks on the terminal; undefined if there is none. */
   readonly ask: Ask | undefined;
   readonly invocation: Invocation;
-  /** Runs the program again. */
-  readonly synthesize: () => Promise<ClusterOutput>;
+  /** Runs the program again, with more environment variables. */
+  readonly synthesize: (env?: NodeJS.ProcessEnv) => Promise<ClusterOutput>;
 }
 
 /** The options of a command that has none of `kvorum apply`'s flags. */
@@ -125,8 +125,8 @@ export class ApplyRun {
   }
 
   /** Runs the program again, because its output depends on the lock. */
-  public async synthesize(): Promise<void> {
-    this.cluster = await this.log.during('running the program', [], this.options.synthesize);
+  public async synthesize(env?: NodeJS.ProcessEnv): Promise<void> {
+    this.cluster = await this.log.during('running the program', [], () => this.options.synthesize(env));
     this.owner = readOwner(this.cluster.folder);
   }
 

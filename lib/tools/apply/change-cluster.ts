@@ -17,8 +17,8 @@ import {
 } from './record/record-changes';
 import { recordRelease } from './record/record-release';
 import { isWithheldIn } from './review/first-deliveries';
+import { reviewOrPostponeDefaults, WITHOUT_NEW_DEFAULTS } from './review/new-defaults';
 import type { PlatformChecks } from './review/platform-review';
-import { reviewChange } from './review/review-change';
 import { rejectStaleLock } from './review/stale-lock';
 import { isInCloud } from './tasks/cloud-commands';
 import { keysOf } from './tasks/manifest-objects';
@@ -34,7 +34,7 @@ import type { Task } from './tasks/tasks';
  */
 export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Promise<void> {
   const { options, journal } = run;
-  const review = await reviewChange(run, checks);
+  const review = await reviewOrPostponeDefaults(run, checks);
   const { planned, preparations, repeated, isRecordBehind, secret, platform, survey, hooks, secrets } = review;
   const { first, runbook } = planned;
   if (allTasks(planned).length > 0) {
@@ -76,7 +76,8 @@ export async function changeCluster(run: ApplyRun, checks: PlatformChecks): Prom
       );
     }
     archiveJournal(join(run.cluster.folder, 'runbooks', `${runbook.task.id}.journal`));
-    await run.synthesize();
+    // New defaults have waited for this runbook, and would hold back the remaining steps.
+    await run.synthesize(WITHOUT_NEW_DEFAULTS);
     if (platform !== undefined) run.cluster = platform.reviseManifests(run.cluster);
     const { cluster } = new KeptValues(run, run.cluster, run.cluster.deployed?.namespaces);
     run.cluster = hooks?.select(cluster, keysOf(first)) ?? cluster;

@@ -11,7 +11,18 @@ export interface RecordOfVersion2 extends ClusterRecord {
   readonly exactMachines?: boolean;
 }
 
+export function migrateFrom050(record: RecordOfVersion2): ClusterRecord {
+  return withRenewal(withUnknownEntryHosts(record));
+}
+
 /** 0.4.0 and 0.5.0 marked the records that are exact. Version 3 marks the others. */
-export function migrateFrom050({ exactMachines, ...record }: RecordOfVersion2): ClusterRecord {
+function withUnknownEntryHosts({ exactMachines, ...record }: RecordOfVersion2): ClusterRecord {
   return record.machines === undefined || exactMachines === true ? record : withUnknown(record, ['entryHosts']);
+}
+
+/** The automatic certificate renewal was a part of the hardening. */
+function withRenewal(record: ClusterRecord): ClusterRecord {
+  if (!Object.hasOwn(record.fields, 'kubeadm hardening')) return record;
+  const renewal = { value: true, change: 'is set when the cluster is made' } as const;
+  return { ...record, fields: { ...record.fields, 'kubeadm certificateRenewal': renewal } };
 }

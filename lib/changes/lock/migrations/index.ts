@@ -18,6 +18,7 @@ import { removeLeakedSecrets } from './leaked-secrets';
 
 const {
   unknown: _unknown,
+  defaulted: _defaulted,
   secretObjects: _secretObjects,
   leaked: _leaked,
   ...sharedFields

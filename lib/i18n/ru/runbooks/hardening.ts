@@ -1,6 +1,6 @@
 import type { RunbookCatalogue } from '../../catalogue';
 
-/** The sentences of `harden-cluster`. */
+/** The sentences of `harden-cluster`, and of the other safe defaults. */
 export const HARDENING: RunbookCatalogue = {
   'Gives the kubelets certificates, applies the settings of the CIS benchmark, and turns on Pod Security.':
     'Выдаёт сертификаты kubelet, применяет настройки CIS Benchmark и включает Pod Security.',
@@ -11,7 +11,21 @@ export const HARDENING: RunbookCatalogue = {
   '`Unauthorized`, and no certificate error.': '`Unauthorized` без ошибки сертификата.',
   'remove the hardening patch from /etc/kvorum/patches and repeat the commands of this step':
     'удалите патч hardening из /etc/kvorum/patches и повторите команды этого шага',
-  'The host has the files and timers of the hardening': 'На хосте есть файлы и таймеры усиленной защиты',
+  'The host has the files and timers of the new settings': 'На хосте есть файлы и таймеры для новых настроек',
+  "The host has the cluster's CA without its chain": 'На хосте есть CA кластера без цепочки',
+  'The file has one certificate.': 'В файле один сертификат.',
+  'The kubelet runs with the new settings': 'kubelet работает с новыми настройками',
+  'The kubelet has restarted. Its Pods keep running.': 'kubelet перезапущен. Его поды продолжают работать.',
+  'remove the new patch from /etc/kvorum/patches and repeat the commands of this step':
+    'удалите новый патч из /etc/kvorum/patches и повторите команды этого шага',
+  'the cluster is not hardened: kubelets are not verified, and any Pod can be root on a node. To keep it so, set `hardening: false` on Kubeadm. To harden it, set `hardening: true` and run %s':
+    'усиленная защита кластера не включена: сертификаты kubelet не проверяются, и любой под может получить права root на узле. Чтобы оставить как есть, задайте в Kubeadm `hardening: false`. Чтобы включить её, задайте `hardening: true` и выполните %s',
+  'the etcd backup runs in the namespace default, which must therefore admit privileged Pods. To keep it there, set `namespace` of `etcd.backup` to default. To move it, set kube-system, create its Secrets there, and run %s':
+    'резервное копирование etcd работает в пространстве имён default, поэтому в нём должны быть разрешены привилегированные поды. Чтобы оставить как есть, задайте default в `namespace` у `etcd.backup`. Чтобы перенести его, задайте kube-system, создайте там его секреты и выполните %s',
+  'every CA below the root in ca.crt can issue an administrator. To keep it so, set `clientCa` of Kubeadm to chain. To trust only the CA of the cluster, set it to signing and run %s':
+    'любой CA под корневым сертификатом из ca.crt может выпустить сертификат администратора. Чтобы оставить как есть, задайте в Kubeadm для `clientCa` значение chain. Чтобы доверять только CA кластера, задайте signing и выполните %s',
+  'the cluster was adopted without checking whether it is hardened and which CAs it trusts. To read that from the cluster, run %s':
+    'кластер добавлен в lock-файл без проверки того, включена ли усиленная защита и каким CA он доверяет. Чтобы прочитать это из кластера, выполните %s',
   'The timers of kvorum are listed on the masters.': 'На master-узлах перечислены таймеры kvorum.',
   'nothing was restarted yet': 'пока ничего не перезапускалось',
   'The kubelets of all nodes can be verified': 'Сертификаты kubelet на всех узлах проходят проверку',

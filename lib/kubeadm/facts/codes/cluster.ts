@@ -371,14 +371,4 @@ export const CLUSTER = {
     fix: 'move the settings to `containerd.runtimes` or `containerd.config` of the host or its group',
     source: 'containerd',
   }),
-  slowShutdown: defineFinding('kubeadm', {
-    code: 'KV6642',
-    level: 'warning',
-    title: 'API servers stop slowly',
-    explanation:
-      'After it has closed its port, an API server waits for its open watches until it times out or is killed. Each ' +
-      'restart takes longer, and its master may become NotReady.',
-    fix: 'set `drainWatches: true`, which restarts running API servers one at a time, or `false` to keep them as they are',
-    source: 'kube-apiserver',
-  }),
 } as const;

@@ -19,12 +19,13 @@ export const HARDENING = {
     explanation:
       'With `hardening`, API servers verify kubelets, and masters approve only requests for the planned name and ' +
       'address of a host. On a node without a certificate, `kubectl logs` and `kubectl exec` fail.',
-    fix: 'give the host a fixed address, and leave serverTLSBootstrap on',
+    fix: 'give the host a fixed address, and leave serverTLSBootstrap on, or set hardening: false',
     source: 'kvorum',
   }),
   rejectedPods: defineFinding('kubeadm', {
     code: 'KV6652',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'Pod Security would reject the Pods of an etcd job',
     explanation:
       'Backups, defragmentation and restores use the network and the files of a master, which the level `baseline` ' +

@@ -73,7 +73,7 @@ export function addPlannedHosts(chart: Construct, plan: ClusterPlan): void {
 
 /** A master that boots from Ignition reads the ConfigMap, so a new worker need not change its config. */
 function hostsInFile(plan: ClusterPlan): readonly PlannedHost[] {
-  const listsWorkers = plan.props.hostsFile !== 'masters' || usesInstaller(plan);
+  const listsWorkers = plan.props.hostsFile === 'all' || usesInstaller(plan);
   return listsWorkers ? plan.hosts : plan.hosts.filter(({ role }) => role === 'master');
 }
 

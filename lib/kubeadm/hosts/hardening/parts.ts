@@ -7,7 +7,6 @@ import { SystemdCommand } from '../../../systemd/command';
 import { SystemdDropIn } from '../../../systemd/unit';
 import { FOLDER, PATCHES } from '../../facts/paths';
 import type { ClusterPlan } from '../../props/cluster-plan';
-import { CertificateRenewal } from '../certificate-renewal';
 import { KubeletApproval } from './kubelet-certificates';
 import restrictFiles from './restrict-files.sh';
 
@@ -24,11 +23,11 @@ const OF_WORKERS = markSameOnAllHosts(hardenedKubelet([]));
  * The parts that hardening adds to a host. `harden-cluster` copies them to running hosts, so they may only add text
  * files, units and drop-ins.
  */
-export function hardeningParts(plan: ClusterPlan, host: Pick<PlannedHost, 'name' | 'role'>): readonly IMachinePart[] {
+export function hardeningParts(plan: ClusterPlan, host: Pick<PlannedHost, 'role'>): readonly IMachinePart[] {
   if (plan.hardening === undefined) return [];
   if (host.role !== 'master') return [OF_WORKERS];
   const etcdData = plan.input.etcd?.external === undefined ? [ETCD_DATA] : [];
-  return [hardenedKubelet(etcdData), new KubeletApproval(plan), new CertificateRenewal(plan, host.name)];
+  return [hardenedKubelet(etcdData), new KubeletApproval(plan)];
 }
 
 /** @param etcdData The data directory of etcd, if the host has one. */

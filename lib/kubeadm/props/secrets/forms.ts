@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 
-import { certificateProblem, reachesRoot } from '../../../core/values/certificate';
+import { certificateProblem, extractCertificates, reachesRoot } from '../../../core/values/certificate';
 
 // Each function returns the required format if a value does not have it, but never the value itself.
 
@@ -22,8 +22,14 @@ export function authorityForm(pem: string): string | undefined {
 export function chainForm(pem: string): string | undefined {
   return certificateProblem(pem) !== undefined || reachesRoot(pem)
     ? undefined
-    : 'the intermediate CA, followed by all certificates up to its root: without them haproxy trusts no API server. ' +
-        'API servers then accept clients of that root, too';
+    : 'the intermediate CA, followed by all certificates up to its root: without them haproxy trusts no API server';
+}
+
+/** A CA all of whose certificates are trusted for clients. */
+export function withoutChainForm(pem: string): string | undefined {
+  return extractCertificates(pem).length <= 1
+    ? undefined
+    : "a single certificate: with a chain, every CA below its root could issue a client. Remove the others, or set clientCa: 'chain'";
 }
 
 /** The private key of a certificate. */

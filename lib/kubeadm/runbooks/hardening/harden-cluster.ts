@@ -10,16 +10,11 @@ import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { reconfigurationOf } from '../reconfigure-control-plane';
+import type { HostSetups } from '../steps/host-files';
+import { deliverFiles, setupVariables } from '../steps/host-files';
 import source from './harden-cluster.sh';
 
 const BASH = new BashFile(source);
-
-/** What a host gets. */
-export interface HostSetup {
-  readonly files: readonly { readonly path: string; readonly content: string; readonly mode: number }[];
-  /** The units to enable and start. */
-  readonly units: readonly string[];
-}
 
 /** The API server's file for Pod Security, in its two stages. */
 export interface PodSecurityFile {
@@ -30,14 +25,11 @@ export interface PodSecurityFile {
 }
 
 /** Input of `hardenCluster`. */
-export interface HardenClusterProps {
+export interface HardenClusterProps extends HostSetups {
   /** The hardened kubeadm `ClusterConfiguration`, as YAML. */
   readonly configuration: string;
   /** The folder on the hosts with kubeadm patches. */
   readonly patches: string;
-  /** By the name of the master. */
-  readonly masters: ReadonlyMap<string, HostSetup>;
-  readonly workers: HostSetup;
   /** Undefined if the program configures admission itself. */
   readonly podSecurity: PodSecurityFile | undefined;
   /** Whether the cluster is hardened already, and only its exempt namespaces change. It then never stops enforcing. */
@@ -85,23 +77,6 @@ export function hardenCluster(cluster: KubeadmRunbookCluster, props: HardenClust
   };
 }
 
-/** Each line begins with the hosts that it is for, so that a file that they share is listed once. */
-function setupVariables({ masters, workers }: HardenClusterProps): Readonly<Record<string, string>> {
-  const table = (linesOf: (setup: HostSetup) => readonly string[]): string => {
-    const rows = [...masters, ['*', workers] as const].flatMap(([host, setup]) =>
-      linesOf(setup).map((line) => ({ host, line })),
-    );
-    const groups = [...Map.groupBy(rows, ({ line }) => line)];
-    return groups.map(([line, group]) => `${group.map(({ host }) => host).join()} ${line}`).join('\n');
-  };
-  return {
-    all_files: table(({ files }) =>
-      files.map(({ path, mode, content }) => `${path} ${mode.toString(8)} ${Buffer.from(content).toString('base64')}`),
-    ),
-    all_units: table(({ units }) => units),
-  };
-}
-
 /** Workers come before masters, so that a bad setting does not reach the control plane. */
 function kubeletSteps(cluster: KubeadmRunbookCluster, patches: string): readonly Step[] {
   const { masters, workers, pki } = cluster;
@@ -118,18 +93,7 @@ function kubeletSteps(cluster: KubeadmRunbookCluster, patches: string): readonly
     effects: [],
   });
   return [
-    {
-      ...BASH.step('hardening_files', { of_host: BASH.lines('of_host') }),
-      id: 'files',
-      title: text('The host has the files and timers of the hardening'),
-      hosts: [...masters, ...workers].map(({ name }) => name),
-      expect: text('The timers of kvorum are listed on the masters.'),
-      look: "systemctl list-timers 'kvorum-*'",
-      seconds: 120,
-      back: text('nothing was restarted yet'),
-      changesHost: true,
-      effects: [],
-    },
+    deliverFiles([...masters, ...workers].map(({ name }) => name)),
     ...workers.map(certificate),
     ...masters.flatMap((host) => [
       certificate(host),

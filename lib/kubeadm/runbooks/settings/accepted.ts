@@ -1,5 +1,7 @@
 import { quoteBashWord } from '../../../core/output/bash-word';
 import { BashFile } from '../../../runbooks/bash-file';
+import type { Choices } from '../../facts/risky-defaults';
+import type { HostChanges } from '../steps/host-files';
 import source from './accepted.sh';
 
 const BASH = new BashFile(source);
@@ -30,6 +32,10 @@ export interface InstalledControlPlane {
   readonly laterFiles: readonly LaterFile[];
   /** Whether there is a lock, and whether the program has the control plane of that lock. */
   readonly state: 'not locked' | 'accepted' | 'changing';
+  /** The defaults on which the program has not decided. */
+  readonly choices: Choices;
+  /** What the hosts need for the program's settings. Undefined if they need nothing. */
+  readonly hostChanges: HostChanges | undefined;
 }
 
 /** Code for a master that replaces `$settings` with the accepted ones. The procedure needs `withConfiguration`. */

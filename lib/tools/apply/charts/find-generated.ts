@@ -12,7 +12,7 @@ import { decrypted, objectsIn } from '../tasks/manifest-objects';
 import { decodeValue, replaceCopies } from './value-text';
 
 /** Runs the program with more environment variables. */
-export type Synthesize = (env: NodeJS.ProcessEnv) => Promise<ClusterOutput>;
+export type Synthesize = (env?: NodeJS.ProcessEnv) => Promise<ClusterOutput>;
 
 /** An object from `Helm`, `Include` or `Manifests`. */
 interface RenderedObject {
@@ -43,11 +43,11 @@ const CLOCK_TICK_MS = 1000;
 export async function findGenerated(
   cluster: ClusterOutput,
   synthesize: Synthesize,
-): Promise<{ readonly cluster: ClusterOutput; readonly synthesize: () => Promise<ClusterOutput> }> {
+): Promise<{ readonly cluster: ClusterOutput; readonly synthesize: Synthesize }> {
   const first = readRendered(cluster);
-  if (first.length === 0) return { cluster, synthesize: () => synthesize({}) };
+  if (first.length === 0) return { cluster, synthesize };
   await setTimeout(CLOCK_TICK_MS);
-  const again = await synthesize({});
+  const again = await synthesize();
   const second = readRendered(again);
   const pairs = pairObjects(first, second);
   const generated = {
@@ -57,7 +57,7 @@ export async function findGenerated(
   };
   const recorded = diffPairs(pairs, ({ redacted }) => redacted);
   const env = { [PLAN_GENERATED]: JSON.stringify({ [cluster.name]: recorded }) };
-  const later = async (): Promise<ClusterOutput> => ({ ...(await synthesize(env)), generated });
+  const later: Synthesize = async (more) => ({ ...(await synthesize({ ...env, ...more })), generated });
   const isKnown = isSame(recorded, again.wanted.generated ?? {});
   return { cluster: isKnown ? { ...again, generated } : await later(), synthesize: later };
 }

@@ -2,6 +2,7 @@ import type { ClusterRecord } from '../../../changes/lock/cluster-record';
 import { withOrigins } from '../../../changes/lock/object-origins';
 import { withUnknown } from '../../../changes/lock/unknown-parts';
 import { withoutManifests } from '../../../plan/delivered-changes';
+import { withUnreadDefaults } from '../../accept/adopted-defaults';
 import { adoptedRecord } from '../../accept/adopted-record';
 import { assumedFacts } from '../../accept/cluster-facts';
 import { withRunningState } from '../../accept/running-state';
@@ -25,7 +26,7 @@ export async function adopt(run: ApplyRun, why: string, alternative?: string): P
   log.write(`${name} is not in ${lockPath}, but ${why}. No new cluster is created.\n`);
   log.write(
     'If the lock was lost, restore it from version control, or with `kvorum accept --from-cluster`.\n' +
-      'Adopting reads the version, the nodes and the networks, and takes all other settings from the program.\n',
+      'Adopting reads the version, the nodes, the networks and the safety settings, and takes all other settings from the program.\n',
   );
   if (!options.adopts && !run.agrees(`Adopt the running cluster as ${name}?`)) {
     const advice =
@@ -41,7 +42,7 @@ export async function adopt(run: ApplyRun, why: string, alternative?: string): P
         'describe the cluster as it is, adopt it, and then change the program',
     );
   }
-  const described = recordOfProgram(cluster);
+  const described = withUnreadDefaults(recordOfProgram(cluster), wanted);
   const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   const record = withLiveOrigins(run, withRunningState(name, withFacts, run.kubectl, log));
   // Nothing shows that the manifests or the Pod network were ever applied.
@@ -62,5 +63,5 @@ function withLiveOrigins(run: ApplyRun, record: ClusterRecord): ClusterRecord {
   const { namespaces, chosen, warnings } = placeObjects(objectsOf(tasksOf(cluster)), remembered, kubectl);
   log.write(warnings);
   const found = Object.entries(namespaces).filter(([key]) => !chosen.has(key));
-  return withOrigins(record, { ...remembered, namespaces: Object.fromEntries(found) });
+  return withOrigins(record, { ...remembered, namespaces: { ...record.namespaces, ...Object.fromEntries(found) } });
 }

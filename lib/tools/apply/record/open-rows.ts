@@ -3,6 +3,7 @@ import { kindOf, splitFieldKey } from '../../../changes/lock/object-keys';
 import { uncomparedKeys } from '../../../changes/rows/object-settings';
 import type { Row } from '../../../changes/target';
 import { rowId } from '../../../changes/target';
+import { mayBeNewDefault } from '../../../kubeadm/changes/default-rows';
 import { formatFact } from '../../accept/adopted-record';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';
@@ -60,11 +61,13 @@ export function describeOpenRows(name: string, rows: readonly Row[], isDryRun = 
     ...(isDryRun ? [['interactive', 'apply makes these changes only in a terminal'] as const] : []),
   ] as const;
   const rest = rows.filter(
-    (row) => row.effect !== 'held back' && groups.every(([delivery]) => delivery !== row.delivery),
+    (row) =>
+      row.effect !== 'held back' && !mayBeNewDefault(row) && groups.every(([delivery]) => delivery !== row.delivery),
   );
   const isCompared = ({ effect }: Row): boolean => effect !== 'not compared';
   const parts = [
     ...groups.map(([delivery, title]) => [title, rows.filter((row) => row.delivery === delivery)] as const),
+    ['These new defaults have waited. Run apply again', rows.filter(mayBeNewDefault)] as const,
     [`${manual}. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
     [
       `The lock does not have these values yet. If the cluster has them, run \`kvorum accept ${name}\``,

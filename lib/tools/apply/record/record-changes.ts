@@ -25,7 +25,7 @@ import { APPLIED_SECRET, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
 export function recordOfProgram({ wanted, folder, output }: ClusterOutput): ClusterRecord {
-  const { moved: _moved, ...record } = wanted;
+  const { moved: _moved, defaulted: _defaulted, ...record } = wanted;
   const keys = keysIn(folder);
   const program = digestOfProgram(output);
   return { ...record, ...(keys && { keys }), ...(program !== undefined && { program }) };

@@ -24,6 +24,7 @@ import { allTasks, describePlan, describeSteps, schedule } from '../tasks/schedu
 import type { FirstDeliveries } from '../tasks/select-tasks';
 import { objectTasks, waitsForJoin } from '../tasks/select-tasks';
 import { deliversObjects, tasksOf } from '../tasks/tasks';
+import { readAdoptedDefaults } from '../record/adopted-defaults';
 import { openClosedAccess } from './closed-access';
 import { reviewFirstDeliveries } from './first-deliveries';
 import { hostComparer } from './host-changes';
@@ -107,6 +108,11 @@ async function reviewWithCluster(
   const secret = run.readSecret();
   if (secret === undefined) log.write(`warning: you may not read ${APPLIED_SECRET}, so a stale lock is not noticed\n`);
   rejectStaleLock(run, secret?.applied);
+
+  if (readAdoptedDefaults(run)) {
+    await run.synthesize();
+    return reviewChange(run, checks);
+  }
 
   const found = run.hasStarted ? [] : [await findCaDelivery(run), await findRollback(run)];
   const preparations = found.filter((preparation) => preparation !== undefined);

@@ -1,0 +1,19 @@
+import { hasUnreadDefaults } from '../../../kubeadm/changes/running-defaults';
+import { withRunningDefaults } from '../../accept/adopted-defaults';
+import type { ApplyRun } from '../apply-run';
+import { reviseRecord } from './record-changes';
+
+/**
+ * Completes the record of a cluster that was adopted without access to it.
+ *
+ * @returns Whether the lock has changed.
+ */
+export function readAdoptedDefaults(run: ApplyRun): boolean {
+  const { name, deployed } = run.cluster;
+  if (deployed === undefined || !hasUnreadDefaults(deployed)) return false;
+  const read = withRunningDefaults(name, deployed, run.kubectl, run.log);
+  if (read === deployed) return false;
+  const { fields, unknown, namespaces } = read;
+  reviseRecord(run, (record) => ({ ...record, fields, unknown, namespaces }));
+  return true;
+}
