@@ -13,7 +13,7 @@ import { ANYTHING, copyProps, FLAG, LIST, OBJECT, TEXT } from '../core/schema/pr
 import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
 import { BACKUP_FIELDS } from '../etcd/backup/backup-props';
-import { EtcdConnection } from '../etcd/connection';
+import { ETCD_CONNECTION } from '../etcd/connection';
 import type { ClusterOptions, EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
@@ -117,9 +117,15 @@ const PROPS = object<Partial<MultiMasterClusterProps>>({
 
 const ETCD = object<EtcdOptions>({
   backup: optional(instance('an object, or false', (value) => value === false || isPlain(value))),
-  external: optional(instance('an EtcdConnection of kvorum/etcd', (value) => value instanceof EtcdConnection)),
+  external: optional(ETCD_CONNECTION),
 });
-const { version: _version, image: _image, toolImage: _toolImage, ...BACKUP_OPTIONS } = BACKUP_FIELDS;
+const {
+  version: _version,
+  image: _image,
+  toolImage: _toolImage,
+  external: _external,
+  ...BACKUP_OPTIONS
+} = BACKUP_FIELDS;
 const BACKUP = object<EtcdBackupOptions>({ ...BACKUP_OPTIONS, schedule: TEXT, hostPath: TEXT });
 
 /**

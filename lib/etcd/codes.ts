@@ -186,6 +186,16 @@ export const ETCD = {
     fix: "set namespace: 'kube-system', or acknowledge this if the namespace is labeled security.deckhouse.io/pod-policy=privileged",
     source: "Deckhouse's module admission-policy-engine",
   }),
+  optionOfLocalMember: defineFinding('etcd', {
+    code: 'KV4534',
+    level: 'error',
+    title: 'a backup option does not apply to an external etcd',
+    explanation:
+      "The backup of an external etcd takes the members and the client's files from its connection. The node has no " +
+      "server certificate with which the restored store could be served on the node's network.",
+    fix: 'leave the option out',
+    source: 'kvorum',
+  }),
   maybeNoShell: defineFinding('etcd', {
     code: 'KV4531',
     level: 'warning',

@@ -76,6 +76,20 @@ export function restoreCommand(version: EtcdVersion, options: SnapshotRestoreOpt
   ];
 }
 
+/**
+ * Like `restoreCommand`, for a Pod. Kubernetes' own images of etcd 3.5 lack etcdutl, but their etcdctl can still restore.
+ *
+ * @param restoreImage The image that the user has chosen for its restore program.
+ */
+export function restoreInPod(
+  version: EtcdVersion,
+  restoreImage: string | undefined,
+  options: SnapshotRestoreOptions,
+): readonly string[] {
+  const command = restoreCommand(version, options);
+  return restoreImage === undefined && !version.isAtLeast('3.6') ? command.with(0, 'etcdctl') : command;
+}
+
 /** A restored store that is served for reading, on loopback. */
 export interface ServedStore {
   /** The data directory of a restore. */

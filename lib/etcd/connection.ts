@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkProps } from '../core/schema/props';
-import { list, object, optional, required, text } from '../core/schema/schema';
+import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import type { EtcdMemberPlace } from '../topology/api-route';
 import { ETCD_MEMBER_PLACE } from '../topology/api-route';
 import { ETCD } from './codes';
@@ -108,6 +108,12 @@ export class EtcdConnection {
     return { endpoints: this.endpoints, ...this.clientFiles };
   }
 }
+
+/** The schema of an `EtcdConnection` prop. */
+export const ETCD_CONNECTION = instance<EtcdConnection>(
+  'an EtcdConnection of kvorum/etcd',
+  (value) => value instanceof EtcdConnection,
+);
 
 const ENDPOINT = /^https:\/\/([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\[[0-9a-fA-F:]+\]):([1-9]\d{0,4})$/;
 

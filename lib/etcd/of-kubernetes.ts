@@ -40,6 +40,12 @@ export function etcdOfKubernetes(version: string): EtcdVersion | undefined {
     : EtcdVersion.of(tagOfPatch(tags, minor > NEWEST_KUBERNETES ? Infinity : patch));
 }
 
+/** The newest image tag of an etcd minor version that a Kubernetes release uses. Undefined if none does. */
+export function newestImageTag(version: EtcdVersion): string | undefined {
+  const tags = Object.values(ETCD_OF_KUBERNETES).flatMap((byPatch) => Object.values(byPatch));
+  return tags.findLast((tag) => EtcdVersion.of(tag).compare(version) === 0);
+}
+
 /** The etcd release that members need first in an upgrade between two Kubernetes releases. Undefined if there is none. */
 export function intermediateEtcd(from: string, to: string): string | undefined {
   const before = etcdOfKubernetes(from);

@@ -8,7 +8,10 @@ import type { SchedulerExtender } from './scheduler-extender';
  * from the cluster. Deckhouse takes `schedule`, `hostPath` and `offCluster`, and then the options that
  * `DeckhouseArchiveCopy` has too, except `timeZone`. It rejects the others with KV2205.
  */
-export interface EtcdBackupOptions extends Omit<EtcdBackupProps, 'version' | 'image' | 'toolImage' | 'hostPath'> {
+export interface EtcdBackupOptions extends Omit<
+  EtcdBackupProps,
+  'version' | 'image' | 'toolImage' | 'external' | 'hostPath'
+> {
   /**
    * Minute, hour, day of month, month, day of week.
    *

@@ -117,7 +117,8 @@ describe('EtcdBackup', () => {
       const { initContainers } = podOf(objectsOf({ version, image: 'registry.example.com/etcd:a1' })[0]);
       return initContainers.find((c: any) => c.name === 'restore').command[0];
     });
-    expect(tools).toEqual(['etcdctl', 'etcdutl', 'etcdutl', 'etcdutl']);
+    // Kubernetes' images of 3.5 lack etcdutl.
+    expect(tools).toEqual(['etcdctl', 'etcdctl', 'etcdutl', 'etcdutl']);
   });
 
   it('is rejected with all problems at once, and leaves no trace', () => {

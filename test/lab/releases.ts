@@ -16,13 +16,19 @@ export const OLD_RELEASE = RELEASES[33];
 /** The binaries that hosts download. */
 export const DOWNLOADS = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
-const etcd = (version: '3.5.21' | '3.6.5' | '3.6.6') =>
+type EtcdImage = Record<'etcd' | 'etcdctl', Judge> & { etcdutl?: Judge };
+
+const etcd = (version: '3.6.5' | '3.6.6') =>
   ({ etcd: `etcd-${version}`, etcdctl: `etcdctl-${version}`, etcdutl: `etcdutl-${version}` }) as const;
 
 /** For each release, the etcd image that its kubeadm installs, and the one that an upgrade needs before the next minor version. */
-export const ETCD_IMAGES: Readonly<Record<LabRelease, readonly Record<'etcd' | 'etcdctl' | 'etcdutl', Judge>[]>> = {
+export const ETCD_IMAGES: Readonly<Record<LabRelease, readonly EtcdImage[]>> = {
   // The two client tools of 3.5.30 cannot be downloaded everywhere that the tests run.
-  [RELEASES[33]]: [etcd('3.5.21'), { etcd: 'etcd-3.5.30', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' }],
+  // Kubernetes has built 3.5.21-0 without etcdutl.
+  [RELEASES[33]]: [
+    { etcd: 'etcd-3.5.21', etcdctl: 'etcdctl-3.5.21' },
+    { etcd: 'etcd-3.5.30', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' },
+  ],
   [CI_RELEASE]: [etcd('3.6.5')],
   [RELEASES[35]]: [etcd('3.6.6')],
   [RELEASES[36]]: [{ ...etcd('3.6.5'), etcd: 'etcd-3.6.8' }],

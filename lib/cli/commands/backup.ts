@@ -5,6 +5,10 @@ import type { Args } from '../args/parse';
 
 /** Takes a verified snapshot of a cluster. */
 export async function backup({ positionals, values }: Args<'backup'>, _out: TextSink, err: TextSink): Promise<number> {
-  const options = toOptions({ lang: values.lang, 'accept-host-keys': values['accept-host-keys'] });
-  return requireOneCluster(await findRunbookFolders(values, positionals, err)).start('back-up', options);
+  const folder = requireOneCluster(await findRunbookFolders(values, positionals, err));
+  // The masters have no member of an external etcd, so only the CronJob can take a snapshot.
+  if (!folder.names.includes('back-up') && folder.names.includes('run-scheduled-backup')) {
+    return folder.start('run-scheduled-backup', toOptions({ lang: values.lang }));
+  }
+  return folder.start('back-up', toOptions({ lang: values.lang, 'accept-host-keys': values['accept-host-keys'] }));
 }

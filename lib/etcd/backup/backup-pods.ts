@@ -19,19 +19,18 @@ const ENCRYPTION_CONFIG: VolumeMount = {
   mountPath: '/control-plane/encryption-config.yaml',
   readOnly: true,
 };
+const CLIENT_CA: VolumeMount = { name: 'client-ca', mountPath: '/client/ca.crt', readOnly: true };
+const CLIENT_CERTIFICATE: VolumeMount = { name: 'client-certificate', mountPath: '/client/tls.crt', readOnly: true };
+const CLIENT_KEY: VolumeMount = { name: 'client-key', mountPath: '/client/tls.key', readOnly: true };
 const ENCRYPTED = `${WORK.mountPath}/out/snapshot.db.age`;
 
 type Spec = Readonly<Record<string, unknown>>;
 
 /** The Pod that saves, verifies, stores and prunes. If a container fails, the later ones do not run. */
 export function backupPod(props: FilledBackupProps, cluster: string | undefined): Spec {
-  const { endpoint, encryption, offCluster, image, hostNetwork } = props;
+  const { encryption, offCluster, hostNetwork } = props;
+  const member = memberAccess(props);
   const store = hostNetwork ? ON_HOST : IN_POD;
-  const files = {
-    caFile: '/pki/ca.crt',
-    certFile: '/pki/healthcheck-client.crt',
-    keyFile: '/pki/healthcheck-client.key',
-  };
   const transport: Transport = {
     container: 'copy-off-cluster',
     folder: `${WORK.mountPath}/out`,
@@ -43,14 +42,9 @@ export function backupPod(props: FilledBackupProps, cluster: string | undefined)
   const pod = podOf(
     props,
     [
+      ...member.containers,
       script(props, 'prepare', [WORK, BACKUPS, PKI]),
-      {
-        name: 'save',
-        image,
-        command: saveCommand(endpoint, files, SNAPSHOT),
-        volumeMounts: [WORK, PKI],
-        more: { env: [HOST_IP] },
-      },
+      saveContainer(props),
       ...restoredStore(props, store),
       script(props, 'verify', [WORK, { ...BACKUPS, readOnly: true }, PKI], store),
       ...(encryption === undefined
@@ -62,13 +56,39 @@ export function backupPod(props: FilledBackupProps, cluster: string | undefined)
       ...(offCluster?.copyTo(transport) ?? []),
     ],
     script(props, 'prune', [WORK, BACKUPS]),
-    [
-      hostPath(BACKUPS, props.hostPath, 'DirectoryOrCreate'),
-      hostPath(PKI, props.pkiPath, 'Directory'),
-      ...controlPlaneVolumes(props),
-    ],
+    [hostPath(BACKUPS, props.hostPath, 'DirectoryOrCreate'), ...member.volumes, ...controlPlaneVolumes(props)],
   );
   return hostNetwork ? { ...pod, hostNetwork } : pod;
+}
+
+/** What gives a Pod the volume `PKI`, with the files for its member. */
+function memberAccess(props: FilledBackupProps): {
+  readonly containers: readonly ContainerSpec[];
+  readonly volumes: readonly Spec[];
+} {
+  if (props.external === undefined) return { containers: [], volumes: [hostPath(PKI, props.pkiPath, 'Directory')] };
+  const { caFile, certFile, keyFile } = props.external.clientFiles;
+  return {
+    containers: [script(props, 'connect', [{ ...PKI, readOnly: false }, CLIENT_CA, CLIENT_CERTIFICATE, CLIENT_KEY])],
+    volumes: [
+      { name: PKI.name, emptyDir: { medium: 'Memory', sizeLimit: '1Mi' } },
+      hostPath(CLIENT_CA, caFile, 'File'),
+      hostPath(CLIENT_CERTIFICATE, certFile, 'File'),
+      hostPath(CLIENT_KEY, keyFile, 'File'),
+    ],
+  };
+}
+
+function saveContainer(props: FilledBackupProps): ContainerSpec {
+  const { external, endpoint, image } = props;
+  if (external !== undefined) return script(props, 'save', [WORK, PKI]);
+  const files = {
+    caFile: '/pki/ca.crt',
+    certFile: '/pki/healthcheck-client.crt',
+    keyFile: '/pki/healthcheck-client.key',
+  };
+  const command = saveCommand(endpoint, files, SNAPSHOT);
+  return { name: 'save', image, command, volumeMounts: [WORK, PKI], more: { env: [HOST_IP] } };
 }
 
 /** Archives and encrypts the control plane files. */
@@ -106,6 +126,7 @@ export function drillPod(props: FilledBackupProps, cluster: string | undefined):
     toolImage: props.toolImage,
   };
   const local = offCluster === undefined;
+  const member = memberAccess(props);
   // To find its cluster's copies, the drill must reach the member in the same way as the backup.
   const hostNetwork = props.hostNetwork && !local;
   const store = hostNetwork ? DRILL_ON_HOST : IN_POD;
@@ -116,14 +137,14 @@ export function drillPod(props: FilledBackupProps, cluster: string | undefined):
     [
       ...(local
         ? [script(props, 'fetch', [WORK, { ...BACKUPS, readOnly: true }])]
-        : [script(props, 'identify', [WORK, PKI]), ...offCluster.fetchNewest(transport)]),
+        : [...member.containers, script(props, 'identify', [WORK, PKI]), ...offCluster.fetchNewest(transport)]),
       script(props, 'check', [WORK]),
       ...(decrypt === undefined ? [] : [decrypt]),
       ...restoredStore(props, store),
     ],
     script(props, 'count', hostNetwork ? [WORK, PKI] : [WORK], store),
     [
-      local ? hostPath(BACKUPS, props.hostPath, 'Directory') : hostPath(PKI, props.pkiPath, 'Directory'),
+      ...(local ? [hostPath(BACKUPS, props.hostPath, 'Directory')] : member.volumes),
       ...(identity === undefined
         ? []
         : [{ name: IDENTITY.name, secret: { secretName: identity.secretName, defaultMode: 0o400 } }]),
@@ -138,12 +159,16 @@ function script(
   volumeMounts: readonly VolumeMount[],
   { clientPort, serverFiles }: RestoredStore = IN_POD,
 ): ContainerSpec {
+  const { external } = props;
   const { maxAge = DRILL_DEFAULTS.maxAge } = props.drill ?? {};
   const values: Readonly<Record<string, string | number>> = {
     WORK: WORK.mountPath,
     BACKUPS: BACKUPS.mountPath,
     PKI: PKI.mountPath,
-    ENDPOINT: props.endpoint,
+    ...(external === undefined ? { ENDPOINT: props.endpoint } : { MEMBERS: external.endpoints.join(' ') }),
+    CLIENT_CA: CLIENT_CA.mountPath,
+    CLIENT_CERTIFICATE: CLIENT_CERTIFICATE.mountPath,
+    CLIENT_KEY: CLIENT_KEY.mountPath,
     MASTER_ADDRESS: '$(HOST_IP)',
     RESTORED: `${serverFiles === undefined ? 'http' : 'https'}://127.0.0.1:${clientPort}`,
     KEEP: props.keep,
@@ -154,7 +179,11 @@ function script(
     ENCRYPTED: props.encryption === undefined ? 'no' : 'yes',
     MAX_AGE: Duration.parse(maxAge).seconds,
   };
-  return scriptContainer({ name: step, image: props.toolImage, volumeMounts }, backupScript(step), values);
+  return scriptContainer(
+    { name: step, image: props.toolImage, volumeMounts },
+    backupScript(step, external !== undefined),
+    values,
+  );
 }
 
 function podOf(

@@ -2,6 +2,8 @@ import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import type { FieldsOf } from '../../core/schema/schema';
 import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
+import type { EtcdConnection } from '../connection';
+import { ETCD_CONNECTION } from '../connection';
 import type { EtcdCronJobProps } from '../jobs/cron-job-props';
 import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS } from '../jobs/cron-job-props';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../patterns';
@@ -54,9 +56,16 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
   /**
    * The image with the restore program, if `image` does not contain it: `etcdctl` for 3.4, `etcdutl` since 3.5.
    *
-   * @default - `image`
+   * @default - `image`, whose `etcdctl` restores before 3.6
    */
   readonly restoreImage?: string;
+  /**
+   * An etcd that does not run on the control-plane nodes. The Pod uses the API server's client certificate, and the first member
+   * that has a leader. It excludes `endpoint`, `pkiPath` and `hostNetwork`.
+   *
+   * @default - the member on the Pod's node
+   */
+  readonly external?: EtcdConnection;
   /**
    * The folder for backups on the node: outside etcd's data directory, preferably on another disk. It is created if it
    * is missing.
@@ -136,6 +145,7 @@ export const BACKUP_FIELDS: FieldsOf<EtcdBackupProps> = {
   version: required(VERSION),
   image: required(text(IMAGE_PATTERN)),
   restoreImage: optional(text(IMAGE_PATTERN)),
+  external: optional(ETCD_CONNECTION),
   hostPath: required(text(PLAIN_PATH_PATTERN)),
   schedule: optional(text()),
   keep: optional(integer({ min: 1, max: 1000 })),
@@ -174,4 +184,4 @@ export const DRILL_DEFAULTS = { schedule: '0 3 * * 0', maxAge: '24h' } as const;
 
 /** Props with their defaults. */
 export type FilledBackupProps = EtcdBackupProps &
-  Required<Pick<EtcdBackupProps, keyof typeof BACKUP_DEFAULTS | 'name' | 'restoreImage' | 'endpoint'>>;
+  Required<Pick<EtcdBackupProps, keyof typeof BACKUP_DEFAULTS | 'name' | 'endpoint'>>;

@@ -5,7 +5,18 @@ import { copyFunctions } from './copy-functions';
 
 /** The script that a container runs. */
 export type BackupStep =
-  'prepare' | 'verify' | 'collect' | 'store' | 'prune' | 'identify' | 'fetch' | 'check' | 'count' | 'archive';
+  | 'connect'
+  | 'save'
+  | 'prepare'
+  | 'verify'
+  | 'collect'
+  | 'store'
+  | 'prune'
+  | 'identify'
+  | 'fetch'
+  | 'check'
+  | 'count'
+  | 'archive';
 
 /** The format version of a backup. Backups without a version are older, and have the same format. */
 const VALUES = { version: 1 };
@@ -19,6 +30,8 @@ const IDENTIFY = copyFunctions('find_identity', 'live_identity', 'write_owner_fi
 
 /** The functions that each step calls. */
 const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
+  connect: [NUMBER, ASK],
+  save: [],
   prepare: [NUMBER, ASK, ROOM],
   verify: [NUMBER, ASK, SERVED, KNOWN_FORM, BACKUPS, IDENTIFY],
   collect: [],
@@ -31,7 +44,13 @@ const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
   archive: [copyFunctions('find_identity', 'write_owner_file')],
 };
 
-/** The script of a step. */
-export function backupScript(step: BackupStep): string {
-  return buildShellScript('etcd-backup', FUNCTIONS[step], BASH.body(step, VALUES));
+/**
+ * The script of a step.
+ *
+ * @param isExternal Whether the step `connect` has chosen the member.
+ */
+export function backupScript(step: BackupStep, isExternal = false): string {
+  const asksMember = isExternal && ['save', 'prepare', 'verify', 'identify'].includes(step);
+  const functions = [...FUNCTIONS[step], ...(asksMember ? [BASH.body('use_chosen_member')] : [])];
+  return buildShellScript('etcd-backup', functions, BASH.body(step, VALUES));
 }

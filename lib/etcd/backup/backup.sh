@@ -37,6 +37,33 @@ backups() {
   done | sort
 }
 
+# Gives the API server's files the names that a member's have, and chooses the member for the whole run.
+connect() {
+  cp "$CLIENT_CA" "$PKI/ca.crt"
+  cp "$CLIENT_CERTIFICATE" "$PKI/healthcheck-client.crt"
+  cp "$CLIENT_KEY" "$PKI/healthcheck-client.key"
+  for member in $MEMBERS; do
+    # A member without a leader may be far behind the others.
+    if ask "$member" /v3/maintenance/status '{}' "$PKI/status.json" 10 && [ -n "$(number leader "$PKI/status.json")" ]; then
+      echo "$member" > "$PKI/member"
+      exit 0
+    fi
+  done
+  fail "none of these members answers and has a leader: $MEMBERS"
+}
+
+use_chosen_member() {
+  read -r ENDPOINT < "$PKI/member"
+}
+
+# etcd's image has no shell that could give etcdctl the chosen member. A snapshot that is cut off lacks its hash, and is not restored.
+save() {
+  curl --globoff --silent --show-error --fail --cacert "$PKI/ca.crt" --cert "$PKI/healthcheck-client.crt" \
+    --key "$PKI/healthcheck-client.key" --data '{}' "$ENDPOINT/v3/maintenance/snapshot" |
+    awk -F '"' '{ for (i = 2; i < NF; i += 2) if ($i == "blob") print $(i + 2) }' | base64 -d > "$WORK/snapshot.db"
+  [ -s "$WORK/snapshot.db" ] || fail "$ENDPOINT has not sent a snapshot"
+}
+
 prepare() {
   mkdir -p "$WORK/out" "$WORK/tmp"
   # What a run has left that was ended in the middle. A younger one may still be at work.

@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { checkProps, readProps } from '../../core/schema/props';
@@ -21,7 +22,7 @@ import { registerScheduledBackup, removeDefaultBackup } from './scheduled-backup
 import { createStorageSecret } from './storage-access';
 
 /**
- * Backups of an etcd on control-plane nodes, as kubeadm sets it up. A CronJob saves one snapshot per run, restores it,
+ * Backups of an etcd on control-plane nodes, as kubeadm sets it up, or of an external one. A CronJob saves one snapshot per run, restores it,
  * compares it with the member that it came from, and only then stores it. Requires Kubernetes 1.29.
  *
  * A failed run neither stores an unverified snapshot nor prunes anything. The API server's own files (its keys, and the
@@ -38,19 +39,20 @@ export class EtcdBackup extends Construct {
   /**
    * @throws KV12xx for invalid props, KV1306 for a schedule, KV4529 for a time zone, KV4502 and KV4503 for images,
    * KV4521 for a folder that belongs to the cluster, KV4527 for an endpoint on loopback, KV4530 for keys that would not be
-   * encrypted, KV4524 and KV4525 for a drill that could not work.
+   * encrypted, KV4524 and KV4525 for a drill that could not work, KV4534 for an option that excludes `external`.
    */
   public constructor(scope: Construct, id: string, props: EtcdBackupProps) {
+    // The default may have the same id.
+    if (Construct.isConstruct(scope)) removeDefaultBackup(scope);
     const path = pathOf(scope, id);
     const named = checkProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, validateValue);
-    removeDefaultBackup(scope);
     super(scope, id);
     const namespace = named.namespace ?? defaultJobNamespace(this, named.name ?? id);
     const endpoint = endpointOfNode(named.ipFamily);
     const filled: FilledBackupProps = {
       ...BACKUP_DEFAULTS,
       name: id,
-      restoreImage: named.image,
+
       endpoint,
       ...named,
       namespace,
@@ -103,6 +105,7 @@ function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
     ...validateEtcdImage(image, 'image', version),
     ...(restoreImage === undefined ? [] : validateEtcdImage(restoreImage, 'restoreImage', version)),
     ...validateCronJob(props),
+    ...validateExternal(props),
     ...validateSchedule(drill?.schedule, 'drill.schedule'),
     ...(controlPlaneFiles !== undefined && encryption === undefined
       ? [{ type: ETCD.plainKeys, details: plainKeys }]
@@ -113,6 +116,17 @@ function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
     })),
     ...(drill === undefined ? [] : validateDrill(props)),
   ];
+}
+
+function validateExternal(props: EtcdBackupProps): readonly Diagnostic[] {
+  if (props.external === undefined) return [];
+  return (['endpoint', 'pkiPath', 'hostNetwork'] as const)
+    .filter((name) => props[name] !== undefined && props[name] !== false)
+    .map((name) =>
+      problem(ETCD.optionOfLocalMember, name, `${name} is for a member on the node, but the etcd is external`, {
+        given: show(props[name]),
+      }),
+    );
 }
 
 function validateDrill({ encryption, offCluster, node }: EtcdBackupProps): readonly Diagnostic[] {

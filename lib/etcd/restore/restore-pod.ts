@@ -11,7 +11,7 @@ import { warnOfShell } from '../backup/copy-rules';
 import { clusterNameOf } from '../backup/off-cluster';
 import { ETCD } from '../codes';
 import type { RestoredMember } from '../commands';
-import { restoreCommand, serveCommand } from '../commands';
+import { restoreInPod, serveCommand } from '../commands';
 import { validateEtcdImage, validateImage } from '../image';
 import { controlPlaneNode } from '../jobs/cron-job';
 import type { ContainerSpec } from '../jobs/pod';
@@ -109,7 +109,7 @@ function podSpec(props: EtcdRestorePodProps, cluster: string | undefined): Reado
   const restore: ContainerSpec = {
     name: 'restore',
     image: restoreImage,
-    command: restoreCommand(version, { snapshot, dataDir: DATA_DIR, member: MEMBER, withoutHash }),
+    command: restoreInPod(version, props.restoreImage, { snapshot, dataDir: DATA_DIR, member: MEMBER, withoutHash }),
     volumeMounts: [STORE, ...volumeMounts],
   };
   return {

@@ -21,7 +21,7 @@ export interface EtcdRestorePodProps {
   /**
    * The image with the restore program, if `image` does not contain it: `etcdctl` for 3.4, `etcdutl` since 3.5.
    *
-   * @default - `image`
+   * @default - `image`, whose `etcdctl` restores before 3.6
    */
   readonly restoreImage?: string;
   /**

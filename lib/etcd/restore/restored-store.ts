@@ -1,6 +1,6 @@
 import type { FilledBackupProps } from '../backup/backup-props';
 import type { ClientFiles, RestoredMember } from '../commands';
-import { restoreCommand, serveCommand } from '../commands';
+import { restoreInPod, serveCommand } from '../commands';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import { WORK } from '../jobs/pod';
 
@@ -50,11 +50,11 @@ export function restoredStore(
   store: RestoredStore,
 ): readonly ContainerSpec[] {
   const { member, serverFiles } = store;
-  const restore = restoreCommand(version, { snapshot: SNAPSHOT, dataDir: DATA_DIR, member });
+  const restore = restoreInPod(version, restoreImage, { snapshot: SNAPSHOT, dataDir: DATA_DIR, member });
   const serve = serveCommand({ dataDir: DATA_DIR, ...store });
   const volumeMounts = serverFiles === undefined ? [WORK] : [WORK, PKI];
   return [
-    { name: 'restore', image: restoreImage, command: restore, volumeMounts: [WORK] },
+    { name: 'restore', image: restoreImage ?? image, command: restore, volumeMounts: [WORK] },
     // Restart policy Always makes it a sidecar: it runs next to the later containers, and does not keep the Pod from
     // completing.
     { name: 'serve', image, command: serve, volumeMounts, more: { restartPolicy: 'Always' } },

@@ -2,6 +2,7 @@ import type { MastersOfCluster } from '../../changes/compare/changed-masters';
 import { hasOtherMasters, movedMasters } from '../../changes/compare/changed-masters';
 import { changedFields } from '../../changes/compare/recorded-fields';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { parseKey } from '../../changes/lock/object-keys';
 import { toYaml } from '../../core/output/yaml';
 import type { FieldChange } from '../../core/schema/schema';
 import type { ClusterDescription } from '../../roles/cluster-description';
@@ -16,6 +17,7 @@ import { createRejection, isRefusal } from '../../runbooks/refusal';
 import { safeClusterName } from '../../topology/cluster-name';
 import { limitsAnonymous } from '../configuration/authentication';
 import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-configuration';
+import { BACKUP_ID } from '../configuration/etcd-backup';
 import { KubernetesVersion } from '../facts/kubernetes-version';
 import { PATCHES } from '../facts/paths';
 import { balancersOfMasters } from '../hosts/balancers';
@@ -314,11 +316,20 @@ export function commonRunbookProps(
     kubernetes: version.version,
     etcd: external?.version ?? version.etcd,
     ...(servers === undefined || servers.length === 0 ? {} : { externalEtcd: servers }),
+    ...(external !== undefined && hasDeployedBackup(plan, deployed) && { _hasScheduledBackup: true }),
     endpoint: `${endpoint.host}:${endpoint.port}`,
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     ...balancersOfMasters(plan),
   };
+}
+
+function hasDeployedBackup({ input }: ClusterLayout, deployed: ClusterRecord | undefined): boolean {
+  const backup = input.etcd?.backup;
+  const objects = Object.keys(deployed?.objects ?? {}).map(parseKey);
+  return (
+    backup !== undefined && objects.some(({ kind, name }) => kind === 'CronJob' && name === (backup.name ?? BACKUP_ID))
+  );
 }
 
 function runbooksOf(plan: ClusterPlan, deployed: ClusterRecord | undefined): KubeadmRunbooks {

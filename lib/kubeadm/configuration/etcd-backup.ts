@@ -2,6 +2,8 @@ import type { Construct } from 'constructs';
 
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { EtcdBackup } from '../../etcd/backup/backup';
+import { newestImageTag } from '../../etcd/of-kubernetes';
+import { EtcdVersion } from '../../etcd/version';
 import type { ClusterOptions } from '../../roles/cluster-options';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
 import type { KubeadmProps } from '../props/kubeadm-props';
@@ -10,7 +12,7 @@ import type { KubeadmProps } from '../props/kubeadm-props';
 export const BACKUP_ID = 'etcd-backup';
 const BACKUP_FOLDER = '/var/backups/etcd';
 
-/** Adds the backup of the etcd on the masters, if the cluster has one. */
+/** Adds the backup of the cluster's etcd, if the cluster has one. */
 export function addEtcdBackup(
   chart: Construct,
   { etcd }: ClusterOptions,
@@ -22,17 +24,36 @@ export function addEtcdBackup(
   certificatesDir = CERTIFICATES,
 ): EtcdBackup | undefined {
   const { backup, external } = etcd ?? {};
-  if (backup === undefined || external !== undefined || toolImage === undefined) return undefined;
-  const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
-  const version = kubernetesVersion.etcd;
+  if (backup === undefined || toolImage === undefined) return undefined;
+  const common = {
+    ...etcdOfBackup({ etcd }, { kubernetesVersion, imageRepository }),
+    toolImage,
+    hostPath: BACKUP_FOLDER,
+  };
+  if (external !== undefined) return new EtcdBackup(chart, BACKUP_ID, { ...common, external, ...backup });
   const folder = `${certificatesDir}/etcd`;
   // `EtcdBackup` rejects other paths. The default may be a link to the folder.
   const pkiPath = PLAIN_PATH_PATTERN.pattern.test(folder) ? folder : `${CERTIFICATES}/etcd`;
-  return new EtcdBackup(chart, BACKUP_ID, { version, image, toolImage, hostPath: BACKUP_FOLDER, pkiPath, ...backup });
+  return new EtcdBackup(chart, BACKUP_ID, { ...common, pkiPath, ...backup });
 }
 
-/** The images that the options of `etcd.backup` name. */
-export function backupImages({ etcd }: ClusterOptions): readonly string[] {
-  const { offCluster, encryption, restoreImage } = etcd?.backup ?? {};
-  return [offCluster?._access?.image, encryption?._image, restoreImage].filter((image) => image !== undefined);
+/** The etcd that verifies a snapshot. For an external etcd, it has the same minor version if that is known. */
+function etcdOfBackup(
+  { etcd }: ClusterOptions,
+  { kubernetesVersion, imageRepository }: Pick<KubeadmProps, 'kubernetesVersion' | 'imageRepository'>,
+): { readonly version: EtcdVersion; readonly image: string } {
+  const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
+  const external = etcd?.external?.version;
+  const tag = external?.compare(kubernetesVersion.etcd) ? newestImageTag(external) : undefined;
+  return tag === undefined
+    ? { version: kubernetesVersion.etcd, image }
+    : { version: EtcdVersion.of(tag), image: image.replace(/[^:]+$/, tag) };
+}
+
+/** The images of `etcd.backup`, except the tool image. */
+export function backupImages({ etcd }: ClusterOptions, props: KubeadmProps): readonly string[] {
+  if (etcd?.backup === undefined) return [];
+  const { offCluster, encryption, restoreImage } = etcd.backup;
+  const { image } = etcdOfBackup({ etcd }, props);
+  return [image, offCluster?._access?.image, encryption?._image, restoreImage].filter((one) => one !== undefined);
 }

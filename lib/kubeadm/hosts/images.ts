@@ -21,7 +21,7 @@ export function clusterImages(plan: ClusterPlan): readonly string[] {
     ...new Set([
       ...own,
       ...balancerImages(plan),
-      ...backupImages(input),
+      ...backupImages(input, props),
       ...ofNetwork,
       ...(toolImage === undefined ? [] : [toolImage]),
     ]),

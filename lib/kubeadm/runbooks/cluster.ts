@@ -112,6 +112,12 @@ export interface KubeadmRunbooksProps {
    */
   readonly _machineScript?: string;
   /**
+   * Whether the cluster runs a scheduled backup, and `run-scheduled-backup.sh` is next to the runbooks.
+   *
+   * @internal
+   */
+  readonly _hasScheduledBackup?: boolean;
+  /**
    * Whether the bootstrap token should expire. `status.sh` then reports masters that keep renewing it.
    *
    * @default false
@@ -214,6 +220,7 @@ const PROPS = object<KubeadmRunbooksProps>({
   configuration: optional(CLUSTER_CONFIGURATION),
   installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
   _machineScript: optional(text()),
+  _hasScheduledBackup: optional(flag()),
   tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
@@ -260,6 +267,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly prunesMarks: boolean;
   /** Whether its installer loads image archives. */
   public readonly hasImageArchives: boolean;
+  /** Whether `run-scheduled-backup.sh` can back it up. */
+  public readonly hasScheduledBackup: boolean;
   /** Set for a cluster that the library installs. Other clusters keep the settings in their ConfigMap. */
   public readonly controlPlane: InstalledControlPlane | undefined;
 
@@ -289,6 +298,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.hostUpdates = given.hostUpdates;
     this.marks = given.labelsAndTaints ?? {};
     this.prunesMarks = given.prunesLabelsAndTaints ?? false;
+    this.hasScheduledBackup = given._hasScheduledBackup ?? false;
     this.hasImageArchives = given.hasImageArchives ?? false;
   }
 

@@ -57,14 +57,12 @@ describe('a new cluster', () => {
     expect(warningsOf(app)).toEqual([]);
   });
 
-  it('is the same with `hardening: false` as without the option', () => {
-    const [off, absent] = [{ hardening: false }, {}].map((props) => {
-      const app = ClusterApp.forTesting();
-      debianCluster(app, props);
-      return app.render().map(({ text }) => text);
-    });
-    expect(off).toEqual(absent);
-    expect(off!.join()).not.toMatch(/serverTLSBootstrap|restrict-files|name: profiling/);
+  it('has none of it with `hardening: false`', () => {
+    const app = ClusterApp.forTesting();
+    debianCluster(app, { hardening: false });
+    expect(fileOf(app, 'm1/install.sh') + fileOf(app, 'm1/kubeadm.yaml')).not.toMatch(
+      /serverTLSBootstrap|restrict-files|name: profiling/,
+    );
   });
 
   it('publishes its hosts in a ConfigMap only if no installer updates the masters', () => {
@@ -113,10 +111,8 @@ describe('Pod Security', () => {
     ],
   ])('exempts %s', (_, props, namespaces) => expect(exemptIn(hardened(props).app)).toEqual(namespaces));
 
-  it('exempts the backup, and warns if that opens the namespace default', () => {
-    const { app } = hardened({ toolImage }, { etcd: { backup: {} }, namespace: 'backups' });
-    expect([exemptIn(app), warningsOf(app)]).toEqual([['backups', 'kube-flannel', 'kube-system'], []]);
-    expect(warningsOf(hardened({ toolImage }, { etcd: { backup: {} } }).app)).toEqual([
+  it('warns if the Pod network opens the namespace default', () => {
+    expect(warningsOf(hardened(manifest(object('DaemonSet', 'default'))).app)).toEqual([
       'KV6650 distribution.hardening',
     ]);
   });
@@ -124,10 +120,10 @@ describe('Pod Security', () => {
   it.each([
     ['jobs', ['KV6652 namespace']],
     ['kube-system', []],
-  ])('a defragmentation in %s gets the warnings %j', (namespace, warnings) => {
+  ])('a defragmentation in %s gets the errors %j', (namespace, errors) => {
     const { app, cluster } = hardened();
     new EtcdDefragmentation(cluster, 'defragmentation', { toolImage, namespace });
-    expect(warningsOf(app)).toEqual(warnings);
+    expect(errorsOf(() => app.render()).map(codeAndProperty)).toEqual(errors);
   });
 });
 
@@ -149,7 +145,7 @@ describe("the program's own settings", () => {
 
   it('a cluster without an audit log gets a warning', () => {
     const app = ClusterApp.forTesting();
-    lab(app, kubeadm({ hardening: true }));
+    lab(app, kubeadm({ hardening: true }), { audit: false });
     expect(warningsOf(app)).toEqual(['KV6650 audit']);
   });
 

@@ -23,7 +23,7 @@ const masters = [1, 2, 3].map((i) => ({ name: `m${i}`, address: `10.77.0.1${i}` 
 const root = freshFolder();
 const at = (path: string): string => join(root(), path);
 
-function scriptOf(host: string, props: Partial<KubeadmProps> = { hardening: true }, more = {}): string | undefined {
+function scriptOf(host: string, props: Partial<KubeadmProps> = {}, more = {}): string | undefined {
   const cluster = lab(ClusterApp.forTesting(), kubeadm(props), { infrastructure: hosts({ masters }), ...more });
   return textOf(cluster.machine(host).toButane(), SCRIPT);
 }
@@ -67,13 +67,9 @@ function run(...wrapper: readonly string[]) {
 const leaseOf = (holder: string, minutesAgo: number): void =>
   write(at('lease'), `7|${holder}|${new Date(Date.now() - minutesAgo * 60_000).toISOString()}`);
 
-it('is only on the masters of a hardened cluster', () => {
-  expect(scriptOf('m2', { hardening: {} })).toContain('host=m2 address=10.77.0.12');
-  expect([scriptOf('worker01'), scriptOf('m1', {}), scriptOf('m1', { hardening: false })]).toEqual([
-    undefined,
-    undefined,
-    undefined,
-  ]);
+it('is only on the masters, unless it is turned off', () => {
+  expect(scriptOf('m2')).toContain('host=m2 address=10.77.0.12');
+  expect([scriptOf('worker01'), scriptOf('m1', { certificateRenewal: false })]).toEqual([undefined, undefined]);
 });
 
 it('does nothing 91 days before the first certificate expires', () => {
@@ -91,7 +87,7 @@ it('renews 89 days before, restarts the components, and does so once', () => {
 it('leaves an external etcd alone', () => {
   const pem = SecretValue.fromEnv('PEM');
   const external = new EtcdConnection({ endpoints: ['https://10.77.0.20:2379'], version: EtcdVersion.V3_6 });
-  const props = { hardening: true, etcdClient: { ca: pem, certificate: pem, key: pem } };
+  const props = { etcdClient: { ca: pem, certificate: pem, key: pem } };
   createMaster(89, scriptOf('m1', props, { etcd: { external } }), false);
   expect(run()).toEqual({ code: 0, steps: RENEWAL.filter((step) => !/etcd|hand over/.test(step)) });
 });

@@ -13,6 +13,8 @@ export const HARDENING: RunbookCatalogue = {
     'удалите патч hardening из /etc/kvorum/patches и повторите команды этого шага',
   'The host has the files and timers of the new settings': 'На хосте есть файлы и таймеры для новых настроек',
   "The host has the cluster's CA without its chain": 'На хосте есть CA кластера без цепочки',
+  'The scheduled backup has saved the external etcd': 'Резервная копия внешнего etcd создана заданием по расписанию',
+  'A new Job of the backup is complete.': 'Новое задание резервного копирования завершено.',
   'The file has one certificate.': 'В файле один сертификат.',
   'The kubelet runs with the new settings': 'kubelet работает с новыми настройками',
   'The kubelet has restarted. Its Pods keep running.': 'kubelet перезапущен. Его поды продолжают работать.',

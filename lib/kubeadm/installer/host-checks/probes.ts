@@ -24,7 +24,7 @@ export type DownloadProbe = Pick<HostDownload, 'architecture' | 'target' | 'url'
 export function registryProbes(plan: ClusterPlan): readonly RegistryProbe[] {
   const { kubernetesVersion, imageRepository, toolImage, runtime } = plan.props;
   const { mirrors = [] } = runtime._source.options;
-  const ofBackups = [...backupImages(plan.input), ...(toolImage === undefined ? [] : [toolImage])];
+  const ofBackups = [...backupImages(plan.input, plan.props), ...(toolImage === undefined ? [] : [toolImage])];
   const images = [
     // A mirror that was filled for another version lacks this one.
     ...kubernetesVersion.images(imageRepository).filter((image) => image.includes('/kube-apiserver:')),

@@ -24,6 +24,24 @@ export function withoutMembers({ masters }: KubeadmRunbookCluster, steps: readon
     });
 }
 
+/** The steps that back up an external etcd, of which the masters have no member. None if it has no scheduled backup. */
+export function backUpExternalEtcd({ hasEtcd, hasScheduledBackup }: KubeadmRunbookCluster): readonly Step[] {
+  if (hasEtcd || !hasScheduledBackup) return [];
+  const step: Step = {
+    ...BASH.step('scheduled_backup'),
+    id: 'scheduled-backup',
+    title: text('The scheduled backup has saved the external etcd'),
+    hosts: ['workstation'],
+    expect: text('A new Job of the backup is complete.'),
+    look: 'kubectl get jobs --all-namespaces',
+    seconds: 3600,
+    back: text('nothing was changed yet'),
+    effects: [],
+    isHarmless: true,
+  };
+  return [step];
+}
+
 /** Checks that another master serves the API before this one stops. */
 function checkAnotherApiServer({ name }: RunbookHost, before: Step): Step {
   return {

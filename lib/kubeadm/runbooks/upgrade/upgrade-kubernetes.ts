@@ -23,6 +23,7 @@ import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { saveSettingsSteps } from '../save-settings';
+import { backUpExternalEtcd } from '../steps/masters-alone';
 import type { InstalledControlPlane } from '../settings/accepted';
 import { applyAcceptedSettings, storeAcceptedSettings, withConfiguration } from '../steps/accepted-settings';
 import { inBatches } from '../steps/batches';
@@ -94,6 +95,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     steps: [
       ...beforeUpgrade(cluster),
       checkKubectlTarget(),
+      ...backUpExternalEtcd(cluster),
       nameUnlistedNodes(cluster),
       ...checkHosts(cluster),
       ...loadImageArchives(cluster),
