@@ -106,6 +106,59 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
   });
   afterEach(() => cluster.reset());
 
+  describe('a new default', () => {
+    const ran = (runbook: string) => toy.ran().some((line) => line.startsWith(runbook));
+    beforeEach(() => {
+      const edited = JSON.parse(toy.read(LOCK));
+      delete edited.clusters.toy.fields['kubeadm signingCa'];
+      toy.write(LOCK, JSON.stringify(edited));
+    });
+
+    it('waits for another runbook and its host updates, and comes with the next apply', async () => {
+      toy.edit({ workers: [1], motd: 'hello' });
+      const first = await apply();
+      expect(first).toMatchObject({ code: 2, installed: ['m0', 'w1'], out: saying('new defaults have waited') });
+      expect([ran('remove-nodes'), ran('reconfigure-control-plane')]).toEqual([true, false]);
+      expect(await apply()).toMatchObject({ code: 0, open: [] });
+      expect(ran('reconfigure-control-plane')).toBe(true);
+    });
+
+    it('does not block a manifest while the cluster is too unhealthy for its runbook', async () => {
+      await powerOff('api-server-down');
+      toy.edit({ toolImage: 'registry.example.org/curl:8.15.0' });
+      expect(await apply()).toMatchObject({ out: saying('wait for a later apply') });
+      expect(await cluster.admin('get cronjobs --namespace kube-system --output json')).toContain('curl:8.15.0');
+      expect(ran('reconfigure-control-plane')).toBe(false);
+    });
+  });
+
+  it('reads what an adopted cluster runs with, and does not harden it or move its backup', async () => {
+    const create = (kind: string, metadata: object, spec: object) =>
+      cluster.admin('create -f -', { apiVersion: kind === 'Pod' ? 'v1' : 'batch/v1', kind, metadata, spec });
+    const containers = [
+      { name: 'one', image: 'one', command: ['one', '--cluster-signing-cert-file=/etc/kubernetes/pki/ca.crt'] },
+    ];
+    const components = ['kube-apiserver', 'kube-controller-manager'];
+    for (const name of components)
+      await create('Pod', { name, namespace: 'kube-system', labels: { component: name } }, { containers });
+    const jobTemplate = { spec: { template: { spec: { containers, restartPolicy: 'Never' } } } };
+    const job = { name: 'etcd-backup', namespace: 'default', labels: { 'app.kubernetes.io/name': 'etcd-backup' } };
+    await cluster.admin('delete cronjob etcd-backup --namespace kube-system --ignore-not-found');
+    await create('CronJob', job, { schedule: '0 0 * * *', jobTemplate });
+    try {
+      expect(await apply('--overwrite-edits')).toMatchObject({ code: 0, out: saying('runs without these settings') });
+      const { fields, objects } = JSON.parse(toy.read(LOCK)).clusters.toy;
+      expect(Object.keys(fields).filter((key) => /hardening|clientCa|signingCa/.test(key))).toEqual([
+        'kubeadm signingCa',
+      ]);
+      expect(Object.keys(objects).filter((key) => key.startsWith('CronJob/'))).toEqual(['CronJob/etcd-backup']);
+      expect(toy.read('kvorum.out/toy/hosts/w1/install.sh')).not.toContain('serverTLSBootstrap');
+    } finally {
+      await cluster.admin(`delete pods ${components.join(' ')} --namespace kube-system --force`);
+      await cluster.admin('delete cronjob etcd-backup --namespace default');
+    }
+  });
+
   describe('a secret in a file', () => {
     const differs = (text: string) =>
       ['m0', 'w1', 'w2'].forEach((name) => toy.write(`hosts/${ADDRESSES[name as Name]}.diff`, text));

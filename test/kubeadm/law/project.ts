@@ -3,7 +3,6 @@ import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
-import { AuditPolicy } from 'kvorum/audit';
 import * as balancer from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import * as machine from 'kvorum/machine';
@@ -25,11 +24,13 @@ function addCluster(app: ClusterApp, settings: Settings): void {
   const endpoint = Object.keys(settings).find((key) => key in balancer) ?? 'NodeLocalEndpoint';
   new MultiMasterCluster(app, 'prod', {
     replicas: 1,
-    audit: AuditPolicy.recommended(),
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
       network: ClusterNetwork.flannel(),
       skipChecks: HOST_CHECKS,
+      // An adoption records them only if the program names them.
+      hardening: true,
+      clientCa: 'signing',
       ...of('Kubeadm'),
       secrets: ClusterSecrets.fromDirectory(of('Kubeadm').secrets ?? 'secrets'),
     }),
