@@ -42,7 +42,7 @@ export async function useBackupStore(journey: Journey): Promise<void> {
   write(join(secrets, 'store-password'), await must(judge('rclone'), ['obscure', PASSWORD]), 0o600);
   write(join(secrets, 'backup.key'), await must(judge('age-keygen'), []), 0o600);
   const recipient = (await must(judge('age-keygen'), ['-y', join(secrets, 'backup.key')])).trim();
-  const backup = `backup: {
+  const backup = `etcd: { backup: {
     schedule: '*/2 * * * *',
     encryption: new AgeEncryption({ image: 'docker.io/lab/age:1', recipients: ['${recipient}'] }),
     offCluster: new RcloneRemote({
@@ -55,9 +55,10 @@ export async function useBackupStore(journey: Journey): Promise<void> {
         RCLONE_CONFIG_STORE_USER: 'backup',
         RCLONE_CONFIG_STORE_PASS: SecretValue.fromFile('secrets/store-password'),
       },
-    }),`;
+    }),
+  } },`;
   const imports = "import { SecretValue } from 'kvorum';\nimport { AgeEncryption, RcloneRemote } from 'kvorum/etcd';\n";
-  journey.edit([/^/, imports], ['backup: {', backup]);
+  journey.edit([/^/, imports], ['distribution:', `${backup}\ndistribution:`]);
 }
 
 /** The paths in the store. */

@@ -107,7 +107,8 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
   afterEach(() => cluster.reset());
 
   describe('a new default', () => {
-    const ran = (runbook: string) => toy.ran().some((line) => line.startsWith(runbook));
+    const ranRunbooks = () =>
+      toy.ran().flatMap((line) => /^(?:remove-nodes|reconfigure-control-plane)/.exec(line) ?? []);
     beforeEach(() => {
       const edited = JSON.parse(toy.read(LOCK));
       delete edited.clusters.toy.fields['kubeadm signingCa'];
@@ -118,9 +119,9 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       toy.edit({ workers: [1], motd: 'hello' });
       const first = await apply();
       expect(first).toMatchObject({ code: 2, installed: ['m0', 'w1'], out: saying('new defaults have waited') });
-      expect([ran('remove-nodes'), ran('reconfigure-control-plane')]).toEqual([true, false]);
+      expect(ranRunbooks()).toEqual(['remove-nodes']);
       expect(await apply()).toMatchObject({ code: 0, open: [] });
-      expect(ran('reconfigure-control-plane')).toBe(true);
+      expect(ranRunbooks()).toEqual(['reconfigure-control-plane']);
     });
 
     it('does not block a manifest while the cluster is too unhealthy for its runbook', async () => {
@@ -128,7 +129,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       toy.edit({ toolImage: 'registry.example.org/curl:8.15.0' });
       expect(await apply()).toMatchObject({ out: saying('wait for a later apply') });
       expect(await cluster.admin('get cronjobs --namespace kube-system --output json')).toContain('curl:8.15.0');
-      expect(ran('reconfigure-control-plane')).toBe(false);
+      expect(ranRunbooks()).toEqual([]);
     });
   });
 

@@ -1,21 +1,37 @@
-/** A cluster from the last release is taken over and upgraded. It then loses its power, its quorum, and all but its worker. */
+/** The smallest cluster of the last release gets the new defaults, and is upgraded. It then loses its power, its quorum, and all but its worker. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { LOCK_VERSION } from '../../../lib/changes/lock/lock-text';
+import { SIGNING_CA_FILE } from '../../../lib/kubeadm/facts/paths';
 import { CI_RELEASE } from '../../judges/kubernetes/releases';
 import { until } from '../../judges/run';
 import { STORE_JUDGES, storedFiles, useBackupStore } from '../../lab/backup-store';
 import { describeJourney } from '../../lab/describe-journey';
+import { privilegedPod } from '../../lab/hardening';
 import { PRINT_ETCD } from '../../lab/host-state';
-import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT } from '../../lab/journey';
+import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT, VIRTUAL_IP } from '../../lab/journey';
 import { buildLastRelease } from '../../lab/last-release';
+import { underProbe } from '../../lab/probe';
 import { OLD_RELEASE } from '../../lab/releases';
-import { deployShop, expectShopOpen } from '../../lab/shop';
+import { deployShop, expectShopOpen, SHOP_PORT } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
 import { tell } from '../../support/stderr';
 
 const PROCESSES = `pgrep --list-name '^(kube-|kubelet|haproxy|keepalived|flanneld|coredns|containerd$)'; ${PRINT_ETCD}`;
+const PRINT_DEFAULTS = `systemctl is-active kvorum-renew-certificates.timer
+  test -s /var/log/kubernetes/audit/audit.log && echo audit log
+  pgrep -ax kube-apiserver | grep -c shutdown-watch-termination-grace-period`;
+/** What `kvorum init` of the last release wrote only for safety. */
+const SAFETY_LINES = [
+  "import { AuditPolicy } from 'kvorum/audit';",
+  'audit: AuditPolicy.recommended(),',
+  'hardening: true,',
+  "hostsFile: 'masters',",
+  'drainWatches: true,',
+  'etcd: { backup: { minimumFree: 17 } },',
+  "namespace: 'kube-system',",
+];
 const CONFIRMATIONS = ['prod', 'database', ...MASTERS].map(confirming);
 
 describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUDGES }, (journey, step) => {
@@ -40,43 +56,76 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     expect(await journey.reader.type('npx kvorum apply\ngit diff --exit-code')).toContain('No problems found');
   }
 
-  step('is created by the last release', async () => {
+  /** Runs an action, and checks that the app answers every request meanwhile. */
+  async function keepingTheShopOpen(action: () => Promise<unknown>): Promise<void> {
+    const kubeconfig = join(lab.host('master-0').disk, 'etc/kubernetes/admin.conf');
+    const client = { host: lab.network, kubeconfig, address: VIRTUAL_IP, nodePort: SHOP_PORT };
+    expect(await underProbe(client, action)).toMatchObject({ failed: 0 });
+  }
+
+  step('is created by the last release, without any of the props that are defaults now', async () => {
     lab.ssh.useStockSettings();
     await journey.useLibrary(await buildLastRelease());
-    await journey.create(OLD_RELEASE);
+    await journey.boot(...NODES);
+    await journey.init();
+    journey.edit(...SAFETY_LINES.map((line) => [line, ''] as const));
+    journey.useMirrors(OLD_RELEASE);
+    await journey.install();
     await journey.expectWorking();
+    await deployShop(journey, 'workers');
   });
 
-  step('is taken over with a restart of only the API servers, and none when all of it is delivered again', async () => {
-    const state = async () => [...(await lab.execOn(NODES, PROCESSES)), readFileSync(journey.kubeconfig, 'utf8')];
-    // The controller manager restarts with its API server.
-    const withoutApiServers = (found: readonly string[]) =>
-      found.map((text) => text.replaceAll(/^\d+ kube-(?:apiserver|controller)\n?/gm, '').trim());
-    const released = await state();
-    await journey.useLibrary();
-    const shown = await journey.reader.type('env -u KUBECONFIG npx kvorum apply');
-    expect(shown).toContain('now manages prod');
-    // The recommended audit policy has changed.
-    const before = await state();
-    expect(withoutApiServers(before)).toEqual(withoutApiServers(released));
-    const { version, clusters } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8'));
-    expect(version).toBe(LOCK_VERSION);
-    const stored = await journey.kubectl("-n kube-system get secret kvorum-applied -o 'jsonpath={.data.revision}'");
-    expect(clusters.prod).toMatchObject({
-      identity: await journey.identity(),
-      revision: { number: Number(atob(stored)) },
-    });
-    const idle = await journey.run('npx kvorum apply');
-    expect(idle.code).toBe(0);
-    expect(idle.stdout).toMatch(/nothing changes[^]*last backup: less than an hour ago/);
-    expect(idle.stdout).not.toMatch(/differ|warning/);
-    await journey.reader.type('npx kvorum apply --all-steps');
-    await journey.waitForTraffic();
-    expect(await state()).toEqual(before);
+  step(
+    'is updated under its app with a restart of only the API servers, and none when all is delivered again',
+    async () => {
+      const state = async () => [...(await lab.execOn(NODES, PROCESSES)), readFileSync(journey.kubeconfig, 'utf8')];
+      // The controller manager restarts with its API server.
+      const withoutApiServers = (found: readonly string[]) =>
+        found.map((text) => text.replaceAll(/^\d+ kube-(?:apiserver|controller)\n?/gm, '').trim());
+      const released = await state();
+      await journey.useLibrary();
+      await keepingTheShopOpen(async () => {
+        expect(await journey.reader.type('env -u KUBECONFIG npx kvorum apply')).toContain('now manages prod');
+      });
+      const before = await state();
+      expect(withoutApiServers(before)).toEqual(withoutApiServers(released));
+      expect(await lab.execOn(MASTERS, PRINT_DEFAULTS)).toEqual(MASTERS.map(() => 'active\naudit log\n1'));
+      expect(await journey.reader.type('npx kvorum run run-scheduled-backup')).toContain('has succeeded');
+      const { version, clusters } = JSON.parse(readFileSync(join(journey.reader.project, 'kvorum.lock.json'), 'utf8'));
+      expect(version).toBe(LOCK_VERSION);
+      const stored = await journey.kubectl("-n kube-system get secret kvorum-applied -o 'jsonpath={.data.revision}'");
+      expect(clusters.prod).toMatchObject({
+        identity: await journey.identity(),
+        revision: { number: Number(atob(stored)) },
+      });
+      const idle = await journey.run('npx kvorum apply');
+      expect(idle.code).toBe(0);
+      expect(idle.stdout).toMatch(/nothing changes[^]*last backup: less than an hour ago/);
+      expect(idle.stdout).not.toMatch(/differ|warning/);
+      await journey.reader.type('npx kvorum apply --all-steps');
+      await journey.waitForTraffic();
+      expect(await state()).toEqual(before);
+    },
+  );
+
+  step('is hardened only when its program says so', async () => {
+    await journey.kubectl(`${privilegedPod('default')} --dry-run=server`);
+    expect(await journey.reader.type('npx kvorum status')).toContain('the cluster is not hardened');
+    for (const choice of ['hardening: true', "clientCa: 'signing'"]) {
+      journey.addProps(choice);
+      await keepingTheShopOpen(() =>
+        journey.reacting([confirming('enforce')], () => journey.reader.type('npx kvorum apply\ngit commit -am Choose')),
+      );
+    }
+    expect(await journey.kubectl(`${privilegedPod('default')} --dry-run=server 2>&1 || true`)).toContain(
+      'violates PodSecurity',
+    );
+    const files = await lab.execOn(NODES, "sed -n 's/^ *clientCAFile: //p' /var/lib/kubelet/config.yaml");
+    expect(files).toEqual(NODES.map(() => SIGNING_CA_FILE));
+    expect(await journey.reader.type('npx kvorum status')).not.toContain('not hardened');
   });
 
   step('reports a disruption budget that no drain can meet, before any change', async () => {
-    await deployShop(journey, 'workers');
     journey.edit([`'${OLD_RELEASE}'`, `'${CI_RELEASE}'`]);
     const shown = await journey.reader.type('npm run synth\nnpx kvorum run upgrade-kubernetes --until members');
     expect(shown).toContain('default/shop will block the drain of worker-0');
