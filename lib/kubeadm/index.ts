@@ -8,6 +8,8 @@ export type {
   KubeadmProps,
   NodeFailure,
 } from './props/kubeadm-props';
+export type { CoreDnsOptions } from './props/core-dns';
+export type { KubeProxyOptions } from './props/kube-proxy';
 export type { OidcOptions } from './props/oidc';
 export type { HostCheck } from './props/host-check-names';
 export { ExistingKubeadm } from './existing/existing-kubeadm';

@@ -19,6 +19,7 @@ const ALWAYS_TRACKED: TrackedFields = {
     'clientCa',
     'drainWatches',
     'encryptionKeyNumber',
+    'exposeMetrics',
     'fileContents',
     'folders',
     'hardening',

@@ -10,7 +10,7 @@ export const EMERGENCY_FILE = 'emergency.txt';
 /** Errors that cannot be acknowledged, but that a running cluster may have lived with. */
 const TOLERATED = new Set([
   ...['KV1110', 'KV1510', 'KV1515', 'KV1581', 'KV1582', 'KV3021'],
-  ...['KV4530', 'KV4532', 'KV6611', 'KV6705', 'KV7021'],
+  ...['KV4530', 'KV4532', 'KV6611', 'KV6670', 'KV6671', 'KV6705', 'KV7021'],
 ]);
 
 /** A change that the cluster rejects would also reach the scripts that set up hosts. */

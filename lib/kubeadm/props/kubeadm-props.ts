@@ -22,8 +22,12 @@ import type { RebootWindow } from '../../machine/parts/update-reboots';
 import { REBOOT_WINDOW } from '../../machine/parts/update-reboots';
 import type { KubernetesVersion } from '../facts/kubernetes-version';
 import { KUBERNETES_VERSION } from '../facts/kubernetes-version';
+import type { CoreDnsOptions } from './core-dns';
+import { CORE_DNS } from './core-dns';
 import type { HostCheck } from './host-check-names';
 import { HOST_CHECKS } from './host-check-names';
+import type { KubeProxyOptions } from './kube-proxy';
+import { KUBE_PROXY } from './kube-proxy';
 import type { KubernetesPrograms } from './kubernetes-programs';
 import { KUBERNETES_PROGRAMS } from './kubernetes-programs';
 import type { ClusterNetwork } from './network/cluster-network';
@@ -101,13 +105,13 @@ export interface KubeadmExtraArgs {
    */
   readonly scheduler?: Readonly<Record<string, string>>;
   /**
-   * Flags of etcd on the masters.
+   * Flags of etcd on the masters. A change restarts one member at a time, and rolls back one that does not start.
    *
    * @default - none
    */
   readonly etcd?: Readonly<Record<string, string>>;
   /**
-   * Flags of the kubelet on every host.
+   * Flags of the kubelet on every host. On Debian and Ubuntu, `apply.sh` delivers a change to running nodes.
    *
    * @default - none
    */
@@ -219,18 +223,27 @@ export interface KubeadmProps {
    */
   readonly imageRepository?: string;
   /**
-   * The mode of kube-proxy; `false` if the Pod network replaces it. Always written, because the default of Kubernetes
-   * changes.
+   * The mode of kube-proxy, or fields of its KubeProxyConfiguration; `false` if the Pod network replaces it. A change of the
+   * mode or the fields replaces its Pods, one at a time.
    *
    * @default iptables
    */
-  readonly kubeProxy?: 'iptables' | 'nftables' | false;
+  readonly kubeProxy?: 'iptables' | 'nftables' | false | KubeProxyOptions;
   /**
-   * Whether kubeadm installs CoreDNS; `false` if you install a DNS server yourself.
+   * Whether kubeadm installs CoreDNS, or its stub domains, upstream servers and replicas; `false` if you install a DNS server
+   * yourself.
    *
    * @default true
    */
-  readonly coreDns?: boolean;
+  readonly coreDns?: boolean | CoreDnsOptions;
+  /**
+   * Serves the metrics of etcd (TCP 2381), the controller manager (10257) and the scheduler (10259) on each master's address, and
+   * those of kube-proxy (10249) on all addresses of each node. etcd and kube-proxy need no login for them. In Yandex Cloud, it
+   * also opens these ports to the cluster's nodes. A change restarts all four, one host at a time.
+   *
+   * @default false
+   */
+  readonly exposeMetrics?: boolean;
   /**
    * Whether the masters keep the bootstrap token valid, so that hosts can join at any time. Otherwise it expires after a day;
    * `systemctl start kvorum-token` on a master extends it by another day. Runbooks and `apply.sh` create their own tokens.
@@ -436,11 +449,9 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
     }),
     { platformDefault: 'registry.k8s.io', ...SET_ONCE },
   ),
-  kubeProxy: optional(
-    { type: 'either', options: [oneOf(['iptables', 'nftables']), instance('false', (value) => value === false)] },
-    SET_ONCE,
-  ),
-  coreDns: optional(flag(), { platformDefault: 'true', ...SET_ONCE }),
+  kubeProxy: optional(KUBE_PROXY, SET_ONCE),
+  coreDns: optional(either(flag(), CORE_DNS), { platformDefault: 'true', ...SET_ONCE }),
+  exposeMetrics: optional(flag(), { platformDefault: 'false', ...SET_ONCE }),
   acceptJoins: optional(flag()),
   mastersSchedulable: optional(flag()),
   encryption: optional(oneOf(['secretbox', 'none']), SET_ONCE),

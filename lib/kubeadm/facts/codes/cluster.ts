@@ -257,6 +257,24 @@ export const CLUSTER = {
     fix: 'add or change the setting that the message names',
     source: 'kubelet',
   }),
+  kubeProxySettings: defineFinding('kubeadm', {
+    code: 'KV6670',
+    level: 'error',
+    title: 'kube-proxy rejects its settings',
+    explanation: 'kubeadm does not check them. kube-proxy exits at once, and Services stop following their Pods.',
+    fix: 'change the setting that the message names',
+    source: 'kube-proxy',
+  }),
+  coreDnsSettings: defineFinding('kubeadm', {
+    code: 'KV6671',
+    level: 'error',
+    title: 'a CoreDNS setting would break DNS',
+    explanation:
+      "CoreDNS exits if it forwards queries to itself. A stub domain that overlaps the cluster's domain takes the queries " +
+      'for Services. A ConfigMap coredns in the program would overwrite the settings.',
+    fix: 'change the setting that the message names',
+    source: 'kvorum',
+  }),
   kubeletNeeds: defineFinding('kubeadm', {
     code: 'KV6626',
     level: 'warning',
