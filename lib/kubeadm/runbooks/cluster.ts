@@ -24,6 +24,7 @@ import source from './status/checks.sh';
 import { withOpenChoices } from './status/choices';
 import renewalSource from './status/renewal.sh';
 import repairs from './status/repairs.sh';
+import { withUpdateCheck } from './updates/automatic-reboots';
 import type { HostUpdates } from './updates/host-updates';
 import { HOST_UPDATES } from './updates/host-updates';
 
@@ -281,7 +282,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const { status, ...others } = buildScriptParts(given);
     const compared = controlPlane === undefined ? status : withOpenChoices(withCaCheck(status), controlPlane.choices);
-    const parts = { ...others, status: withSettingsCheck(compared, kubernetes, controlPlane) };
+    const parts = { ...others, status: withSettingsCheck(withUpdateCheck(compared, given), kubernetes, controlPlane) };
     const { certificatesDir, etcdDataDir } = given;
     super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });
     this.kubernetes = kubernetes;
