@@ -30,6 +30,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'replaces resources': 'Terraform destroys it and creates it again',
   'refused by Terraform': 'refused by Terraform, which would have to destroy it',
   'by hand': 'by hand, in the cloud',
+  manual: 'by hand: no step delivers it',
   'in place': '',
   'adds or removes nodes': 'adds or removes nodes',
   'replaces nodes': 'replaces nodes, one at a time',
@@ -197,6 +198,22 @@ function formatValues({ property, before, after, effect }: Change): string {
   return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
 }
 
+/** The lines that were added to or removed from a text, such as a Corefile. Undefined for values of one line, or if none was. */
+function linesThatDiffer(before: unknown, after: unknown): string | undefined {
+  if (typeof before !== 'string' || typeof after !== 'string' || !`${before}${after}`.includes('\n')) return undefined;
+  const [from = [], to = []] = [before, after].map((text) => text.match(/\S(?:.*\S)?/g) ?? []);
+  const without = (lines: readonly string[], others: readonly string[]): readonly string[] => {
+    const counts = new Map([...Map.groupBy(others, (line) => line)].map(([line, { length }]) => [line, length]));
+    return lines.filter((line) => counts.set(line, (counts.get(line) ?? 0) - 1).get(line)! < 0);
+  };
+  const lines = [
+    ...without(from, to).map((line) => `- ${JSON.stringify(line)}`),
+    ...without(to, from).map((line) => `+ ${JSON.stringify(line)}`),
+  ];
+  const more = lines.length > MOST_LINES ? ` and ${lines.length - MOST_LINES} more lines` : '';
+  return lines.length === 0 ? undefined : lines.slice(0, MOST_LINES).join(' ') + more;
+}
+
 /** The entries that were added to or removed from a list. Undefined for other values, or if only the order differs. */
 function entriesThatDiffer(before: unknown, after: unknown): string | undefined {
   const [from, to] = [before, after].map((value, i) => value ?? (needsEntries(i === 0 ? after : before) ? [] : value));
@@ -223,12 +240,15 @@ function formatDifferingFields(before: object, after: object): string {
 }
 
 const LONGEST = 40;
+const MOST_LINES = 12;
 
 /** How many characters of the common prefix of two long values are shown. */
 const CONTEXT = 10;
 
 /** Formats two values. Long values with a common prefix are shown from where they differ. */
 function fromTo(before: unknown, after: unknown): string {
+  const lines = linesThatDiffer(before, after);
+  if (lines !== undefined) return lines;
   const from = formatValue(before);
   const to = formatValue(after);
   let same = 0;
@@ -248,7 +268,7 @@ function inFull(value: unknown): string {
 function formatValue(value: unknown): string {
   if (value === undefined || value === null) return 'none';
   if (isPlain(value)) return `{${Object.keys(value).join(', ')}}`;
-  return typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
+  return typeof value === 'string' && /^.+$/.test(value) ? value : JSON.stringify(value);
 }
 
 function truncate(text: string): string {

@@ -19,6 +19,7 @@ import type { Delivery } from './delivery';
  * - `refused by Terraform`: it would destroy a guarded resource. Every Terraform plan fails until the change is
  * reverted.
  * - `by hand`: it is not applied automatically, and must be done manually in the cloud.
+ * - `manual`: no step delivers it. Make it in the cluster, then record it with `kvorum accept --by-hand`.
  * - `in place`: it has no side effects. The remaining values are self-explanatory.
  */
 export type ChangeEffect =
@@ -27,6 +28,7 @@ export type ChangeEffect =
   | 'held back'
   | 'new machines only'
   | 'needs apply.sh'
+  | 'manual'
   | 'not compared'
   | 'stops machines'
   | 'replaces resources'

@@ -56,6 +56,8 @@ function splitRows(records: Records, changes: readonly Row[], isDelivered: (row:
   const isTaken = (row: Row): boolean => {
     const { target, runbook } = row;
     if (!delivered.has(row)) return false;
+    if (row.effect === 'needs a runbook' && PLATFORMS.some(({ separateRows }) => separateRows?.includes(runbook ?? '')))
+      return true;
     if (target.type === 'kind') return !open.some((one) => kindOf(one.target.name) === target.name);
     return !unfinished.has(runbook ?? runbooks.get(hostOfTarget(target, PLATFORMS) ?? '') ?? '');
   };

@@ -227,6 +227,12 @@ export interface DistributionPlan {
    */
   readonly _podTransport?: PodTransport | undefined;
   /**
+   * The TCP ports at which the masters serve metrics to the cluster's nodes, by component.
+   *
+   * @internal
+   */
+  readonly _metricsPorts?: Readonly<Record<string, number>>;
+  /**
    * Parts for each host that needs a machine config. Other hosts get none.
    *
    * @default - none: the distribution prepares its hosts itself

@@ -32,7 +32,7 @@ import { validateDisks } from './missing-disks';
 import { reportQuotas } from './needed-quotas';
 import { validateAccess, validatePodTraffic } from './network/access-checks';
 import type { ClusterAccess } from './network/cluster-access';
-import { addAccess } from './network/cluster-access';
+import { addAccess, allowMetrics } from './network/cluster-access';
 import { validateInternetAccess } from './network/internet-access';
 import type { SecurityGroups } from './network/security-groups';
 import { compareNetworkUsers } from './network/shared-network';
@@ -163,6 +163,7 @@ export class YandexCloud implements IInfrastructure {
     const { planned, props } = this;
     if (planned === undefined) return {};
     const { stacks, masters, groups, placementGroupId } = planned;
+    allowMetrics(groups, distribution);
     reportQuotas(context, props, distribution);
     for (const { type, details } of etcdDiskAdvice(distribution, etcdDiskSizeOf(props.masters))) {
       Findings.of(context.chart).report(type, details);

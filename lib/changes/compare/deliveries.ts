@@ -56,7 +56,7 @@ function isMadeByRunbook({ target, property, effect }: DraftRow, { before, after
 
 function deliveryOf(row: DraftRow, comparison: Comparison): RowDelivery {
   const { target, effect } = row;
-  if (effect === 'refused' || effect === 'refused by Terraform' || effect === 'by hand') return { delivery: 'person' };
+  if (['refused', 'refused by Terraform', 'by hand', 'manual'].includes(effect)) return { delivery: 'person' };
   const known = firstResult(comparison.platforms, (platform) => platform.delivery?.(row, comparison));
   if (known !== undefined) return known;
   if (effect === 'needs a runbook') return { delivery: 'runbook' };

@@ -17,6 +17,8 @@ export interface PlatformRules {
   readonly neverPruned?: readonly string[];
   /** For each runbook, the other runbooks whose held values it changes. */
   readonly sharedHolds?: Readonly<Record<string, readonly string[]>>;
+  /** The runbooks whose rows are independent changes, so that an operator can make and record one of them alone. */
+  readonly separateRows?: readonly string[];
   /** The order in which kinds are applied when masters are added. It is reversed otherwise. */
   readonly applyOrder?: readonly string[];
   /** Lists the host changes that need a runbook or a review. */

@@ -5,15 +5,17 @@ import { STORED } from '../../changes/lock/stored-values';
 import { toYaml } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/type-guards';
 import { recordedHosts } from '../../roles/runbook-hosts';
+import { coreDnsOptions, kubeProxyFields } from '../configuration/addon-settings';
 import { filesOfLaterVersions, laterFiles } from '../configuration/api-server';
 import { clusterConfiguration, controlPlaneOf } from '../configuration/cluster-configuration';
 import { fileFlag, mergeSettings } from '../configuration/component';
 import { SCHEDULER_FILE, SCHEDULER_VOLUME } from '../configuration/kube-scheduler-configuration';
+import { kubeletFlags } from '../configuration/kubelet-settings';
 import { KubernetesVersion } from '../facts/kubernetes-version';
 import { PATCHES } from '../facts/paths';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { KubeadmProps } from '../props/kubeadm-props';
-import type { AcceptedSettings, InstalledControlPlane } from '../runbooks/settings/accepted';
+import type { AcceptedSettings, AddonSettings, InstalledControlPlane } from '../runbooks/settings/accepted';
 import { ANONYMOUS_FIELD } from './anonymous-requests';
 import { describeCluster, HARDENING_FIELD, recordedServers, SIGNING_CA_FIELD } from './describe-cluster';
 import { hostChangesOf } from './host-setup';
@@ -27,11 +29,14 @@ import { recordedFiles, recordedProp } from './recorded-props';
 export function installedControlPlane(plan: ClusterPlan, deployed: ClusterRecord | undefined): InstalledControlPlane {
   const accepted = deployed === undefined ? plan : acceptedPlan(plan, deployed);
   const upgraded = { ...accepted, props: { ...accepted.props, kubernetesVersion: plan.props.kubernetesVersion } };
+  const program = { ...plan, props: plan.programProps ?? plan.props };
   return {
     accepted: settingsOf(accepted, deployed, filesOfLaterVersions(accepted.props)),
     upgraded: settingsOf(upgraded, deployed, []),
     laterFiles: laterFiles(upgraded.props),
-    state: stateOf(plan, deployed),
+    wanted: settingsOf(program, deployed, []),
+    wantedAddons: addonsOf(plan.props),
+    state: stateOf(program, deployed),
     choices: plan.choices,
     hostChanges: deployed && hostChangesOf(plan, changedProps(plan, deployed)),
   };
@@ -71,8 +76,14 @@ function settingsOf(
       ...(external && { etcd: { external: { ...external, endpoints: inOrderOf(external.endpoints, servers) } } }),
     }),
     patches: PATCHES,
+    addons: addonsOf(plan.props),
+    kubeletFlags: kubeletFlags(plan.props),
     optionalFiles: [...optionalFiles, ...(hasExtenders ? [SCHEDULER_FILE] : [])],
   };
+}
+
+function addonsOf(props: KubeadmProps): AddonSettings {
+  return { kubeProxy: kubeProxyFields(props), coreDns: coreDnsOptions(props) };
 }
 
 /** The lock sorts keys and some lists. The manifests have the program's order, and another one would restart components. */
@@ -110,14 +121,16 @@ function acceptedPlan(plan: ClusterPlan, deployed: ClusterRecord): ClusterPlan {
   };
 }
 
-/** The props in the `ClusterConfiguration` that can change in a running cluster, in addition to `files`. */
+/** The props of kubeadm's configuration that can change in a running cluster, in addition to `files`. */
 const RECORDED_PROPS: readonly (keyof KubeadmProps)[] = [
   'apiServerProxy',
   'auditLog',
   'certSANs',
+  'coreDns',
   'clientCa',
   'drainWatches',
   'encryption',
+  'exposeMetrics',
   'extraArgs',
   'featureGates',
   'folders',

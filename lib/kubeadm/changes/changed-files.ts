@@ -1,5 +1,6 @@
 import { basename } from 'node:path/posix';
 
+import type { RecordedFields } from '../../changes/compare/recorded-fields';
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import type { UnknownPart } from '../../changes/lock/unknown-parts';
 import { isUnknown } from '../../changes/lock/unknown-parts';
@@ -12,9 +13,9 @@ import { authenticationFile } from '../configuration/authentication';
 import { KubernetesVersion } from '../facts/kubernetes-version';
 import { componentFileMode } from '../hosts/node-files';
 import type { ClusterPlan } from '../props/cluster-plan';
-import type { ApiServerFile } from '../props/kubeadm-props';
+import type { ApiServerFile, KubeadmExtraArgs, KubeadmProps } from '../props/kubeadm-props';
 import type { NewFile } from '../runbooks/steps/new-files';
-import { recordedFiles } from './recorded-props';
+import { recordedFiles, recordedProp } from './recorded-props';
 
 /**
  * The flags for keys and for the CAs of the cluster's own components. An API server with other ones still becomes ready,
@@ -24,11 +25,30 @@ const KEY_FLAG =
   /^(?:encryption-provider-config|(?:requestheader-)?client-ca-file|kubelet-c(?:ertificate|lient)-.+|(?:etcd|tls|proxy-client|service-account)-.*file)$/;
 const KEY_PATH = /^\/etc\/(?:kubernetes|kvorum)\/pki\/(?:ca|sa|front-proxy-ca|etcd\/ca)\.\w+$/;
 
-function holdsKeys({ flag = '', path }: ApiServerFile, { props }: ClusterPlan): boolean {
+function holdsKeys(
+  { flag = '', path }: ApiServerFile,
+  { props }: { readonly props: Pick<KubeadmProps, 'extraArgs'> },
+): boolean {
   const flags = Object.entries(props.extraArgs?.apiServer ?? {}).flatMap(([name, value]) =>
     value === path ? name : [],
   );
   return KEY_PATH.test(path) || [flag, ...flags].some((name) => KEY_FLAG.test(name));
+}
+
+/** The paths of the files with keys that are added, changed or removed. That is left to the operator. */
+export function changedKeyFiles(before: RecordedFields, after: RecordedFields): readonly string[] {
+  const leaving = (from: RecordedFields, to: RecordedFields): readonly string[] => {
+    const props = { extraArgs: recordedProp(from, 'extraArgs') as KubeadmExtraArgs | undefined };
+    return recordedFiles(from).flatMap((file) =>
+      holdsKeys(file, { props }) && !isSameEntry(file, to) ? file.path : [],
+    );
+  };
+  return [...leaving(before, after), ...leaving(after, before)];
+}
+
+/** Whether `files` of a plan are those of the lock, without their contents. */
+function hasRecordedFiles({ props, programProps = props }: ClusterPlan): boolean {
+  return props.files !== programProps.files;
 }
 
 /** The string is stored in locks. */
@@ -46,6 +66,11 @@ export function fileContentFields(
   plan: ClusterPlan,
   deployed: ClusterRecord | undefined,
 ): Record<string, RecordedField> {
+  if (deployed !== undefined && hasRecordedFiles(plan)) {
+    return Object.fromEntries(
+      Object.entries(deployed.fields).filter(([key]) => key.startsWith('kubeadm fileContents')),
+    );
+  }
   const isRecorded = (file: ApiServerFile): boolean =>
     !holdsKeys(file, plan) && (deployed === undefined || !isUnchangedWithoutField(file, plan, deployed));
   return Object.fromEntries(
@@ -78,7 +103,7 @@ function isUnchangedWithoutField(file: ApiServerFile, { masters }: ClusterPlan, 
   return recorded.length === 0 || recorded.includes(digestOf(JSON.stringify(entry), 8));
 }
 
-function isSameEntry({ path, flag, revision }: ApiServerFile, deployed: ClusterRecord): boolean {
+function isSameEntry({ path, flag, revision }: ApiServerFile, deployed: RecordedFields): boolean {
   return recordedFiles(deployed).some((one) => one.path === path && one.flag === flag && one.revision === revision);
 }
 
@@ -89,17 +114,17 @@ export interface DeliveredFile extends NewFile {
 
 /**
  * The files that `reconfigure-control-plane` delivers, the changed ones first. A reverted change may have replaced the others.
- * Undefined if a file with keys has changed, which is left to the operator.
+ *
+ * @param plan The result of `withoutManualChanges`.
  */
-export function deliveredFiles(plan: ClusterPlan, deployed: ClusterRecord): readonly DeliveredFile[] | undefined {
-  const { files = [], kubernetesVersion } = plan.props;
+export function deliveredFiles(plan: ClusterPlan, deployed: ClusterRecord): readonly DeliveredFile[] {
+  const { kubernetesVersion } = plan.props;
+  const files = hasRecordedFiles(plan) ? [] : (plan.props.files ?? []).filter((file) => !holdsKeys(file, plan));
   const digests = fileContentFields(plan, deployed);
   const isEdited = (file: ApiServerFile): boolean =>
     digests[contentKey(file)]?.value !== deployed.fields[contentKey(file)]?.value;
   const changed = files.filter((file) => !isSameEntry(file, deployed) || isEdited(file));
-  const removed = recordedFiles(deployed).filter(({ path }) => !files.some((file) => file.path === path));
-  if ([...changed, ...removed].some((file) => holdsKeys(file, plan))) return undefined;
-  const unchanged = files.filter((file) => !changed.includes(file) && !holdsKeys(file, plan));
+  const unchanged = files.filter((file) => !changed.includes(file));
   const running = KubernetesVersion.of(deployed.version ?? kubernetesVersion.version);
   const authentication = authenticationFile({ ...plan.props, kubernetesVersion: running });
   return [...changed, ...(authentication === undefined ? [] : [authentication]), ...unchanged].map(

@@ -1,8 +1,8 @@
-import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import type { RecordedFields } from '../../changes/compare/recorded-fields';
 import type { ApiServerFile } from '../props/kubeadm-props';
 
 /** The value of a `Kubeadm` prop in the lock, which has one field for it, or one for each of its properties. */
-export function recordedProp({ fields }: ClusterRecord, name: string): unknown {
+export function recordedProp({ fields }: RecordedFields, name: string): unknown {
   const prefix = `kubeadm ${name}.`;
   const properties = Object.entries(fields)
     .filter(([key]) => key.startsWith(prefix))
@@ -11,7 +11,7 @@ export function recordedProp({ fields }: ClusterRecord, name: string): unknown {
 }
 
 /** The `files` of a deployed cluster, without their contents. */
-export function recordedFiles(deployed: ClusterRecord): readonly ApiServerFile[] {
+export function recordedFiles(deployed: RecordedFields): readonly ApiServerFile[] {
   const files: ApiServerFile[] = [];
   for (;;) {
     const file = recordedProp(deployed, `files[${files.length}]`) as Omit<ApiServerFile, 'content'> | undefined;

@@ -10,7 +10,7 @@ import { digestOf } from '../../core/digest';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { reviseDefaultRows } from './default-rows';
 import { machineConfigEffect } from './machine-config-effects';
-import { withManualAdvice } from './manual-settings';
+import { reviseManualRows } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
 import { labelsZone, nodeRowDelivery, reviseNodeRows } from './node-settings';
 import { reviseUnsavedEditsRow } from './unsaved-edits';
@@ -45,12 +45,13 @@ export const KUBEADM_RULES = {
   },
   canSkipWorkers: ({ platform }, rows) => platform === 'kubeadm' && !rows.some(needsEveryNode),
   interruptions: ({ platform }) => (platform === 'kubeadm' ? INTERRUPTIONS : undefined),
+  separateRows: ['reconfigure-control-plane'],
   diffHosts,
   labelsZone,
   reviseFields: (rows, records) =>
     reviseNodeRows(
       reviseUnsavedEditsRow(
-        reviseUpgradeRows(reviseDefaultRows(rows.map(withShortCa).map(withManualAdvice), records), records),
+        reviseUpgradeRows(reviseDefaultRows(reviseManualRows(rows.map(withShortCa), records), records), records),
         records,
       ),
       records,
@@ -61,7 +62,7 @@ export const KUBEADM_RULES = {
   // The files repeat settings that have their own rows, and are recorded with those.
   hidesFile: (key, _, { before, after }) =>
     SETTINGS_FILE.test(key) && changedFields(before, after).some((field) => field.startsWith('kubeadm ')),
-  delivery: (row, records) => nodeRowDelivery(row, records) ?? newWorkerDelivery(row, records),
+  delivery: (row, records) => nodeRowDelivery(row, records) ?? newWorkerDelivery(row, records) ?? flagsDelivery(row),
 } satisfies PlatformRules;
 
 /** These runbooks change every node, and a machine is stopped only while all others run. */
@@ -74,6 +75,11 @@ function withShortCa(row: DraftRow): DraftRow {
   if (row.property !== 'oidc.ca') return row;
   const shorten = (pem: unknown): unknown => (typeof pem === 'string' ? digestOf(pem, 12) : pem);
   return withoutAbsent({ ...row, before: shorten(row.before), after: shorten(row.after) });
+}
+
+/** A setting that the machine configs have reaches the hosts with them. */
+function flagsDelivery({ target, effect }: DraftRow): RowDelivery | undefined {
+  return target.name === 'kubeadm' && effect === 'needs apply.sh' ? { delivery: 'host update' } : undefined;
 }
 
 /** `add-nodes` joins a new worker that has no machine config. */

@@ -1,4 +1,6 @@
+import { METRICS_MARK } from '../facts/metrics';
 import type { ClusterPlan } from '../props/cluster-plan';
+import { kubeProxyFields } from './addon-settings';
 import { apiServerSettings } from './api-server';
 import type { ComponentFile, ComponentSettings, Flag } from './component';
 import { mergeSettings, plainFlags } from './component';
@@ -95,7 +97,10 @@ export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPla
       'controllerManager',
       buildComponent(controlPlane.controllerManager, extraArgs.controllerManager),
     ),
-    ...wrapUnlessEmpty('scheduler', buildComponent(controlPlane.scheduler, extraArgs.scheduler)),
+    ...wrapUnlessEmpty('scheduler', {
+      ...buildComponent(controlPlane.scheduler, extraArgs.scheduler),
+      ...(props.exposeMetrics === true && { extraEnvs: [{ name: METRICS_MARK, value: 'true' }] }),
+    }),
     ...(props.coreDns === false ? { dns: { disabled: true } } : {}),
     ...(props.kubeProxy === false ? { proxy: { disabled: true } } : {}),
   };
@@ -156,17 +161,17 @@ export const KUBELET_CONFIGURATION: Document = {
 };
 
 /** The configuration of every kube-proxy. */
-export function kubeProxyConfiguration({
-  props: { kubeProxy = 'iptables', network },
-}: ClusterPlan): readonly Document[] {
-  if (kubeProxy === false) return [];
-  const { podSubnet } = network;
+export function kubeProxyConfiguration({ props }: ClusterPlan): readonly Document[] {
+  const fields = kubeProxyFields(props);
+  if (fields === undefined) return [];
+  const { podSubnet } = props.network;
   return [
     {
       apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
       kind: 'KubeProxyConfiguration',
-      mode: kubeProxy,
+      mode: 'iptables',
       ...(podSubnet === undefined ? {} : { clusterCIDR: podSubnet }),
+      ...fields,
     },
   ];
 }

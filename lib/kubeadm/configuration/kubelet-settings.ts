@@ -89,6 +89,13 @@ export function kubeletSettings({ kubelet, extraArgs }: KubeadmProps, host: Node
   return { ...kubelet, ...host.kubelet, ...Object.fromEntries(ofFlags) };
 }
 
+/** The program's flags for the kubelet, as it gets them. */
+export function kubeletFlags({ extraArgs }: KubeadmProps): readonly string[] {
+  return Object.entries(extraArgs?.kubelet ?? {})
+    .map(([name, value]) => `--${name}=${value}`)
+    .sort();
+}
+
 /** The fields that must name a cgroup, because the kubelet enforces their reservations. */
 export function enforcedCgroups({
   enforceNodeAllocatable = [],

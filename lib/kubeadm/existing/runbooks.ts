@@ -1,5 +1,7 @@
+import { changedFields, fieldValue } from '../../changes/compare/recorded-fields';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { toYaml } from '../../core/output/yaml';
+import { fieldsAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
@@ -11,6 +13,7 @@ import {
   upgradePlans,
   WITHOUT_COREDNS,
 } from '../changes/cluster-runbooks';
+import { undeliveredSettings } from '../changes/manual-settings';
 import { UNSAVED_EDITS_FIELD } from '../changes/unsaved-edits';
 import { addNodes } from '../runbooks/add-nodes';
 import { KubeadmRunbooks } from '../runbooks/kubeadm-runbooks';
@@ -31,7 +34,8 @@ export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | u
 }
 
 /** The change runbooks of a cluster whose hosts the user sets up. The user also installs the binaries of a new version. */
-export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
+export function existingChangePlans(program: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
+  const plan = withoutManualChanges(program, deployed);
   const runbooks = runbooksOf(plan, deployed);
   const { kubernetesVersion, patches, dns } = plan.props;
   const configuration = toYaml(existingConfiguration(plan));
@@ -42,13 +46,29 @@ export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord)
     ...(dns?.disabled === true && WITHOUT_COREDNS),
   };
   const auditPolicy = auditFile(plan);
-  const settings = { configuration, patches, ...(auditPolicy && { auditPolicy }) };
+  const { fields = {}, tracked } = describeExisting(plan);
+  const includesEtcd = changedFields(deployed, { fields, tracked }).some((key) => key.startsWith('kubeadm localEtcd'));
+  const settings = { configuration, patches, includesEtcd, ...(auditPolicy && { auditPolicy }) };
   const plans = [
     ...upgradePlans(upgrade, deployed, runbooks),
     ...reconfigurePlans(plan, describeExisting(plan), settings, deployed, runbooks),
     ...hostPlans(plan, deployed, runbooks),
   ];
   return plans.length === 0 && hasUnsavedEdits ? [runbooks.saveSettings()] : plans;
+}
+
+/** The program, with the lock's values for the settings that no runbook delivers. */
+function withoutManualChanges(plan: ExistingPlan, deployed: ClusterRecord): ExistingPlan {
+  const { fields = {}, tracked } = describeExisting(plan);
+  const props = undeliveredSettings(deployed, { fields, tracked }).reduce((kept, property) => {
+    const [name = '', inner] = property.split('.');
+    const value = fieldValue(deployed, `kubeadm ${property}`);
+    return {
+      ...kept,
+      [name]: inner === undefined ? value : withoutAbsent({ ...fieldsAt(kept, name), [inner]: value }),
+    };
+  }, plan.props);
+  return { ...plan, props };
 }
 
 function runbooksOf(plan: ExistingPlan, deployed: ClusterRecord | undefined): KubeadmRunbooks {

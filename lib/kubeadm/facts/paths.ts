@@ -16,6 +16,8 @@ export const DISCOVERY_FILE = `${FOLDER}/discovery.conf`;
 export const PATCHES = `${FOLDER}/patches`;
 /** The program's values of the labels that a starting kubelet restores on its Node. */
 export const KUBELET_LABELS = `${FOLDER}/kubelet-labels`;
+/** The program's flags for the kubelet, one a line. A host update copies them into kubeadm's file. */
+export const KUBELET_FLAGS = `${FOLDER}/kubelet-flags`;
 /** The host's kubeadm configuration, for creating or joining the cluster. */
 export const KUBEADM_FILE = `${FOLDER}/kubeadm.yaml`;
 /** The configuration with which the first master joins an existing cluster. */

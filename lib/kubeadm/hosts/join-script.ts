@@ -1,5 +1,6 @@
 import { toPrintable } from '../../core/errors/printable';
 import { BashSource } from '../../core/output/bash-source';
+import { coreDnsOptions } from '../configuration/addon-settings';
 import {
   CA_FILE,
   DISCOVERY_FILE,
@@ -15,6 +16,8 @@ import type { ClusterPlan } from '../props/cluster-plan';
 import { apiUrl } from '../props/cluster-plan';
 import { ETCD_PATCH, WRITE_ETCD_PATCH } from '../runbooks/steps/etcd-guard';
 import { fileCheck, retryPreflightChecks } from '../runbooks/join/start-join';
+import { setUpCoreDns } from '../runbooks/settings/addons';
+import { WRITE_METRICS_PATCHES } from '../runbooks/settings/metrics';
 import source from './join.sh';
 
 /** The scripts' input. Every string except the cluster name is a name, address or path without special characters. */
@@ -81,7 +84,13 @@ function assemble(input: ScriptInput, command: Command, purpose: string, parts: 
     ...PATHS,
     purpose,
     programs: input.plan.props.programs.directory,
-    after_kubeadm: hasEtcd(input) ? guardEtcd(input, command).replace(/^/gm, '  ') : '',
+    after_kubeadm: [
+      command === 'init' ? setUpCoreDns(coreDnsOptions(input.plan.props)) : '',
+      hasEtcd(input) ? guardEtcd(input, command) : '',
+    ]
+      .filter((lines) => lines !== '')
+      .map((lines) => lines.replace(/^/gm, '  '))
+      .join('\n'),
   });
   return ['#!/bin/sh', header, ...parts, ''].join('\n');
 }
@@ -97,9 +106,16 @@ function preparationLines(input: ScriptInput, command: Command): string {
     master_patches: [
       ...(hasEtcd(input) ? [BASH.body('remove_etcd_patch', { etcd_patch: ETCD_PATCH })] : []),
       ...(spreadsCoreDns(input) ? [BASH.body('spread_coredns', { ...PATHS, spread: JSON.stringify(SPREAD) })] : []),
+      ...metricsPatches(input),
     ].join('\n'),
     old_data_branch: input.isMaster ? `elif [ -e /var/lib/etcd/member ]; then\n${rejection}` : '',
   });
+}
+
+function metricsPatches({ plan, host }: ScriptInput): readonly string[] {
+  const master = plan.masters.find(({ name }) => name === host);
+  if (master === undefined || plan.props.exposeMetrics !== true) return [];
+  return [`address=${master.address}`, WRITE_METRICS_PATCHES, `write_metrics_patches ${PATCHES}`];
 }
 
 function hasEtcd({ plan, isMaster }: ScriptInput): boolean {

@@ -7,12 +7,12 @@ import { FileText } from '../../machine/entries/file-text';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import type { PlannedHost } from '../../roles/plans';
 import type { NodeOptions } from '../../topology/host';
-import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
+import { enforcedCgroups, kubeletFlags, kubeletSettings } from '../configuration/kubelet-settings';
 import { labelsOf } from '../configuration/node-configuration';
 import { CLUSTER } from '../facts/codes/cluster';
 import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../facts/kernel-parameters';
 import { RESTORED_LABELS } from '../facts/node-labels';
-import { KUBELET_LABELS, PATCHES, SIGNING_CA_FILE } from '../facts/paths';
+import { KUBELET_FLAGS, KUBELET_LABELS, PATCHES, SIGNING_CA_FILE } from '../facts/paths';
 import type { KubeadmProps } from '../props/kubeadm-props';
 
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
@@ -48,7 +48,19 @@ export const KUBELET_CLIENT_CA: IMachinePart = markSameOnAllHosts({
  * The parts for a host's kubelet settings. Even settings for all hosts are written as a patch: kubeadm stores its
  * configuration in the cluster only once, so new machines would never see a change there.
  */
-export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
+export function kubeletParts(props: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
+  return [...settingsParts(props, host), ...(host.machine?.os?.setup === 'installer' ? flagParts(props) : [])];
+}
+
+/** A host joins with the flags in its kubeadm configuration. This file tells a host update that they have changed. */
+function flagParts(props: KubeadmProps): readonly IMachinePart[] {
+  const flags = kubeletFlags(props);
+  if (flags.length === 0) return [];
+  const file = { path: KUBELET_FLAGS, contents: `${flags.join('\n')}\n`, mode: 0o644, overwrite: true };
+  return [{ name: 'kubelet-flags', bind: (machine) => machine.addFile(file) }];
+}
+
+function settingsParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
   const settings = { ...kubelet, ...host.kubelet };
   if (Object.keys(settings).length === 0) return [ALLOW_SWAP];
   const file = {

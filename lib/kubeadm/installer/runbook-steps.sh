@@ -82,7 +82,7 @@ has_damaged_binaries() {
 
 # Restores packages, files and services. Kubelet settings need the API, which may be down, so they are left to a plain run.
 step_repair() {
-  local host common=("${selection[@]}" "${protected[@]/#/--skip=}" '--skip=/etc/kvorum/patches/*')
+  local host common=("${selection[@]}" "${protected[@]/#/--skip=}" '--skip=/etc/kvorum/'{patches/\*,kubelet-flags})
   require_members
   for host in "${selected[@]}"; do
     if has_damaged_binaries "$host"; then

@@ -3,7 +3,8 @@
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
 # A host may have got its keys with other line ends.
-selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
+# The files of a pending manual change are the operator's.
+selection=("${join_items[@]/#/--skip=}" "${manual_files[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
 protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
@@ -177,6 +178,30 @@ check_other_masters() {
 # begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
 begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 
+# set_kubelet_flags: runs on a host. The flags that the program has ever had make way for its current ones, and the operator's stay.
+set_kubelet_flags() {
+  local flags=/var/lib/kubelet/kubeadm-flags.env known=/var/lib/kvorum/kubelet-flag-names wanted names current planned
+  grep -qxF /etc/kvorum/kubelet-flags /var/lib/kvorum/updating || return 0
+  wanted=$(cat /etc/kvorum/kubelet-flags 2> /dev/null || true)
+  names=$(
+    cat "$known" 2> /dev/null || true
+    sed -nE '/kubeletExtraArgs:/,/^[a-zA-Z]/s/^ *- name: "?([a-z0-9-]+).*/--\1/p' /etc/kvorum/kubeadm.yaml | sed -E '/^--node-(ip|labels)$/d'
+    cut -d = -f 1 <<< "$wanted"
+  )
+  sort -u <<< "$names" > "$known"
+  current=$(sed -n 's/^KUBELET_KUBEADM_ARGS="\(.*\)"$/\1/p' "$flags" | tr ' ' '\n' | sed '/^$/d' | LC_ALL=C sort)
+  planned=$({ awk -F = 'FILENAME != "-" { is_ours[$0]; next } !($1 in is_ours)' "$known" - <<< "$current" && echo "$wanted"; } | sed '/^$/d' | LC_ALL=C sort)
+  if [ "$planned" != "$current" ]; then
+    # `finish_update` then restarts the kubelet, even in a later run.
+    echo "$flags" >> /var/lib/kvorum/updating
+    cp -p "$flags" "$flags.new"
+    printf 'KUBELET_KUBEADM_ARGS="%s"\n' "${planned//$'\n'/ }" > "$flags.new"
+    sync "$flags.new"
+    mv "$flags.new" "$flags"
+  fi
+  [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh add "$flags"
+}
+
 # finish_update SECONDS NAME ADDRESS SWAP_PATCH RESTORED_LABEL...: runs on a host. It activates the kubelet's settings, and waits
 # until the host works.
 finish_update() {
@@ -195,9 +220,9 @@ finish_update() {
   done
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
     recorded kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
-    # The kubelet looks for swap only when it starts.
-    if grep '^/etc/kvorum/patches/' /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   fi
+  # The kubelet looks for swap only when it starts.
+  if grep -e '^/etc/kvorum/patches/' -e "^$flags$" /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   find_problem() {
     local unit started renewed
     for unit in containerd kubelet; do
@@ -241,6 +266,8 @@ update() {
   for item in "${items[@]}"; do
     if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
   done
+  # An interrupted run may have delivered the flags.
+  if contains /etc/kvorum/kubelet-flags "${items[@]}" || [ -n "$(fact "$1" update)" ]; then call "$1" set_kubelet_flags; fi
   call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch" "${restored_labels[@]}"
 }
 

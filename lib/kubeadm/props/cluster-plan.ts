@@ -31,6 +31,8 @@ export interface ClusterLayout {
 /** The input of the cluster's configuration files: the program's props, and the plans of the infrastructure and the endpoint. */
 export interface ClusterPlan extends ClusterLayout {
   readonly props: FilledKubeadmProps;
+  /** The program's own props, if `props` has the lock's values for changes that no runbook makes. */
+  readonly programProps?: FilledKubeadmProps;
   /** Undefined if the cluster is not hardened. */
   readonly hardening?: Hardening | undefined;
   /** Whether the masters have `SIGNING_CA_FILE`. A cluster of 0.5.0 lacks it until its control plane is reconfigured. */

@@ -19,7 +19,7 @@ export interface CoreDnsOptions {
   /**
    * The number of Pods. Leave it out if an autoscaler sets it.
    *
-   * @default - 2 in a new cluster; a running one keeps its number
+   * @default - 2 at first; kvorum then leaves the number alone
    */
   readonly replicas?: number;
 }

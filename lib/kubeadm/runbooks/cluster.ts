@@ -282,7 +282,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const { status, ...others } = buildScriptParts(given);
     const compared = controlPlane === undefined ? status : withOpenChoices(withCaCheck(status), controlPlane.choices);
-    const parts = { ...others, status: withSettingsCheck(withUpdateCheck(compared, given), kubernetes, controlPlane) };
+    const scope = { kubernetes, hasEtcd: etcdServers === undefined };
+    const parts = { ...others, status: withSettingsCheck(withUpdateCheck(compared, given), scope, controlPlane) };
     const { certificatesDir, etcdDataDir } = given;
     super({ name, etcd, masters, workers, places: staticPodPlaces(certificatesDir, etcdDataDir), etcdServers, parts });
     this.kubernetes = kubernetes;

@@ -29,6 +29,7 @@ is_apply_settings() {
 for pod in kube-scheduler kube-controller-manager kube-apiserver; do
   if ! has_settings "$pod"; then echo "no: $pod does not have the new settings" && return; fi
 done
+# @unless_patches_stored@
 echo yes
 HOST
 }
@@ -55,6 +56,7 @@ for pod in kube-scheduler kube-controller-manager kube-apiserver; do
   set_manifest "$pod" "$new/$pod.yaml"
   start_static_pods "$pod"
 done
+# @store_patches@
 rm -f /var/lib/kvorum/confirmed-edits
 HOST
 }
@@ -75,6 +77,10 @@ abandon_change() {
     old=$(kube -n kube-system create configmap kubeadm-config --from-file=ClusterConfiguration=/dev/stdin --dry-run=client -o yaml < "$saved") || return 1
     kube replace -f - <<< "$old" >> "$log" || return 1
     tell '      The ConfigMap kubeadm-config has its previous settings again.'
+  fi
+  if grep -q ' done etcd-' <<< "$history"; then
+    tell '      etcd keeps its new settings.'
+    return 1
   fi
   # @unmark@
   # Other runbooks have changed more than the API server by now.

@@ -12,10 +12,14 @@ import { checkMembers } from '../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../runbooks/steps/nodes';
 import { restartFunctions, SET_MANIFEST } from '../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../runbooks/steps/works';
-import { text } from '../../runbooks/text';
+import { extractBashMessages, text } from '../../runbooks/text';
+import { PATCHES } from '../facts/paths';
 import type { KubeadmRunbookCluster } from './cluster';
 import { CLUSTER_CONFIGURATION } from './cluster';
 import source from './reconfigure-control-plane.sh';
+import { configureAddons } from './settings/addons';
+import { applyEtcdSettings, rollBackInterruptedEtcd } from './settings/etcd-flags';
+import { KEEP_PATCHES } from './settings/metrics';
 import { keepAcceptedEdits } from './settings/origins';
 import { finishSettings, MARK_UNFINISHED, UNMARK_THIS_RUN, withMark } from './settings/unfinished';
 import {
@@ -63,6 +67,12 @@ export interface ReconfigureControlPlaneProps {
    * @default false
    */
   readonly newCertificates?: boolean;
+  /**
+   * Whether the etcd members on the masters get the flags of the configuration too, before the other components.
+   *
+   * @default false
+   */
+  readonly includesEtcd?: boolean;
 }
 
 /** The schema of `ReconfigureControlPlaneProps`. */
@@ -73,6 +83,7 @@ export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
   ),
   patches: optional(textField(PLAIN_PATH_PATTERN)),
   newCertificates: optional(flag()),
+  includesEtcd: optional(flag()),
 });
 
 /** The parts of a reconfiguration, between which other runbooks put their own steps. */
@@ -83,7 +94,7 @@ export interface Reconfiguration {
   readonly checks: readonly Step[];
   /** The step that stores the settings in the cluster. */
   readonly store: Step;
-  /** The steps that apply them, one master at a time. */
+  /** The steps that apply them, one master at a time. On a cluster that the library installs, the last one ends the change. */
   readonly restarts: readonly Step[];
 }
 
@@ -93,25 +104,36 @@ export function reconfigureControlPlane(
   props: ReconfigureControlPlaneProps,
   files: readonly NewFile[],
 ): Procedure {
-  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, props, files);
+  const { controlPlane } = cluster;
+  // A reverted change may have reached any component, and only the masters know which.
+  const includesEtcd = cluster.hasEtcd && (props.includesEtcd ?? controlPlane !== undefined);
+  const { opening, variables, checks, store, restarts } = reconfigurationOf(cluster, { ...props, includesEtcd }, files);
   const copies = copyNewFiles(cluster, files);
+  const members = includesEtcd ? applyEtcdSettings(cluster, props.patches, abandonChange(cluster)) : [];
+  const addons = controlPlane && configureAddons(cluster, controlPlane.wantedAddons, controlPlane.accepted.addons);
   return {
     name: 'reconfigure-control-plane',
-    purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
+    purpose: text('Applies new settings to the control plane, one master at a time.'),
     notFor: text('To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.'),
     needs: requireNoAlerts(ONLY_ACCESS),
     options: copies.options,
     opening: `${opening}\n${copies.opening}`.trimEnd(),
     variables,
     takesOver: cluster.controlPlane !== undefined,
-    steps: [...checks, ...copies.steps, store, ...restarts],
+    steps: [
+      ...checks,
+      ...copies.steps,
+      ...members,
+      store,
+      ...(addons ? restarts.toSpliced(-1, 0, ...addons) : restarts),
+    ],
   };
 }
 
 /** The parts of `reconfigureControlPlane`. */
 export function reconfigurationOf(
   cluster: KubeadmRunbookCluster,
-  { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
+  { configuration, auditPolicy, patches, newCertificates = false, includesEtcd = false }: ReconfigureControlPlaneProps,
   files: readonly NewFile[] = [],
 ): Reconfiguration {
   const accepted = cluster.controlPlane?.accepted;
@@ -127,13 +149,14 @@ export function reconfigurationOf(
     ].join('\n'),
     variables: [...values.map(([name]) => name), 'replaced', 'run_id', 'plan'],
     checks: [
-      // The other checks need an API server.
+      // The other checks need all members, and an API server.
+      ...(includesEtcd ? [rollBackInterruptedEtcd(cluster)] : []),
       ...(cluster.masters.length === 1 ? [rollBackInterrupted(cluster)] : []),
       checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
       checkKubectlTarget(),
-      ...confirmEditsBeforeSettings(cluster, patches, accepted),
+      ...confirmEditsBeforeSettings(cluster, { patches, hasEtcd: includesEtcd }, accepted),
     ],
     store: accepted === undefined ? keepConfiguration() : withMark(keepConfiguration()),
     restarts: [
@@ -203,18 +226,18 @@ function applySettingsOrRollBack(
   return {
     ...step,
     seconds: step.seconds + ROLLBACK_SECONDS,
-    fallback: BASH.lines('abandon_change', {
-      ...ROLLBACK_CHECKS,
-      unmark: accepted === undefined ? '' : UNMARK_THIS_RUN,
-    }),
-    messages: [
-      text('      The ConfigMap kubeadm-config has its previous settings again.'),
-      text('      Masters that were done before this one keep the new settings.'),
-    ],
+    ...abandonChange(cluster),
     back: text(
       'an API server that does not become ready is rolled back automatically; the old manifests are also in /var/lib/kvorum/manifests-before',
     ),
   };
+}
+
+/** How the script ends after a master has rolled back a component. */
+function abandonChange({ controlPlane }: KubeadmRunbookCluster): Pick<Step, 'fallback' | 'messages'> {
+  const unmark = controlPlane === undefined ? '' : UNMARK_THIS_RUN;
+  const fallback = BASH.lines('abandon_change', { ...ROLLBACK_CHECKS, unmark });
+  return { fallback, messages: extractBashMessages(fallback) };
 }
 
 const ONLY_MANIFESTS = {
@@ -245,6 +268,7 @@ export function applySettings(
         this_host: printInitConfiguration(cluster, patches),
         find_settings: findSettings,
       }),
+      ...(patches === PATCHES ? KEEP_PATCHES : { unless_patches_stored: '', store_patches: '' }),
       hand_over: handOver(cluster),
       restart_functions: restartFunctions(cluster.places),
       set_manifest: SET_MANIFEST,

@@ -26,6 +26,7 @@ import { validateInstalledHosts } from '../props/installed-hosts';
 import type { KubeadmProps } from '../props/kubeadm-props';
 import { validateApiServerProxy } from './proxy-routes';
 import { validateNodeMask, validateSubnetSize } from './subnet-sizes';
+import { validateAddons } from './validate-addons';
 import { validateContainerd } from './validate-containerd';
 import { validateHardening } from './validate-hardening';
 
@@ -45,6 +46,7 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateApiServerProxy(plan),
     ...validateGroups(input.hosts),
     ...validateKubelet(plan),
+    ...validateAddons(plan),
     ...validateContainerd(plan),
     ...validateHardening(plan),
     ...idleOptions(plan),

@@ -70,7 +70,7 @@ function defragment(cluster: RunbookCluster, machine: Machine): Step {
 }
 
 /** Disarms the NOSPACE alarm. Until then, etcd rejects writes. */
-function disarm(): Step {
+export function disarm(): Step {
   return {
     ...BASH.step('disarm'),
     id: 'disarm',

@@ -3,9 +3,7 @@ is_master_works() {
   on "$1" << 'HOST'
 # @but_halfway@
 serves "$address" || { echo "no: etcd does not answer" && return; }
-for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https://127.0.0.1:10259/healthz; do
-  if ! curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"; then echo "no: $url does not answer" && return; fi
-done
+# @check_components@
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @check_leases@
@@ -16,14 +14,21 @@ HOST
 # The master works: API server, controllers, node
 is_master_without_member_works() {
   on "$1" << 'HOST'
-for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https://127.0.0.1:10259/healthz; do
-  if ! curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"; then echo "no: $url does not answer" && return; fi
-done
+# @check_components@
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
 # @check_leases@
 echo yes
 HOST
+}
+
+# Lines for a host. A controller that serves its metrics on the host's address does not listen on the loopback address.
+check_components() {
+  responds() { curl --silent --fail --insecure --max-time 5 --output /dev/null "$1"; }
+  for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https://127.0.0.1:10259/healthz; do
+    if responds "$url" || { [[ $url = */healthz ]] && responds "${url/127.0.0.1/$address}"; }; then continue; fi
+    echo "no: $url does not answer" && return
+  done
 }
 
 # Lines for a host. A controller answers on /healthz while it waits for its lease, as it does after the only API server has restarted.

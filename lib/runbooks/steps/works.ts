@@ -6,7 +6,7 @@ import { BUT_HALFWAY } from './members';
 import source from './works.sh';
 
 const BASH = new BashFile(source);
-const CHECK_LEASES = BASH.lines('check_leases');
+const CHECKS = { check_components: BASH.lines('check_components'), check_leases: BASH.lines('check_leases') };
 
 /**
  * Checks that a host is a healthy master, before the next master is touched.
@@ -16,7 +16,7 @@ const CHECK_LEASES = BASH.lines('check_leases');
 export function checkMasterHealth(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   const { name } = machine;
   const step: Step = {
-    ...BASH.step('master_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '', check_leases: CHECK_LEASES }),
+    ...BASH.step('master_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '', ...CHECKS }),
     id: name.startsWith('$') ? 'works' : `works-${name}`,
     title: text('The master works: etcd, API server, controllers, node'),
     hosts: [name],
@@ -40,7 +40,7 @@ function withoutMember(step: Step): Step {
   return {
     ...step,
     title: text('The master works: API server, controllers, node'),
-    question: BASH.lines('is_master_without_member_works', { check_leases: CHECK_LEASES }),
+    question: BASH.lines('is_master_without_member_works', CHECKS),
     expect: text('The master returns `ok`, so it can reach etcd. Its node is Ready.'),
     look: 'curl --insecure "https://$address:6443/readyz" && kubectl get node "$host"',
   };

@@ -1,12 +1,14 @@
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
+import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
 import { describeChange, describeRunbookConflict, runbooksIn } from '../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import { withUnknown } from '../../changes/lock/unknown-parts';
 import { EMERGENCY_FILE } from '../../core/errors/emergency';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasUnreadDefaults } from '../../kubeadm/changes/running-defaults';
 import type { ClusterFiles } from '../project/deployed-clusters';
@@ -17,6 +19,7 @@ import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 import { withRunningDefaults, withUnreadDefaults } from './adopted-defaults';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
+import { takeNamedChanges } from './by-hand';
 import { rejectOutdatedStacks } from './outdated-stacks';
 import { withRunningState } from './running-state';
 
@@ -30,6 +33,8 @@ export interface AcceptOptions extends ClusterFiles {
   readonly journal?: string;
   /** Why there is no journal. */
   readonly 'by-hand'?: string;
+  /** The changes that were made by hand. */
+  readonly only?: readonly string[];
 }
 
 /**
@@ -122,6 +127,14 @@ export function acceptChanges(
       );
     }
     rejectOutdatedStacks(name, folder);
+    const byHand = values['by-hand'];
+    const part = byHand === undefined ? undefined : takeNamedChanges(name, { ...change, wanted }, values.only ?? []);
+    if (part !== undefined) {
+      out.write(`${name}: ${describeRecorded({ ...change, changes: part.taken })}\n${describeLeft(part.left)}`);
+      // Only a runbook changes the keys of a running cluster.
+      const known = part.left.some(({ delivery }) => delivery === 'runbook') ? change.deployed.keys : keys;
+      return next._revised(name, withoutAbsent({ ...part.record, keys: known, accepted: { byHand } }), change.formerly);
+    }
     // Accepting nothing must not erase how the last change was made.
     const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
     const accepted = acceptanceOf(change, folder, values, journals) ?? last;
@@ -140,6 +153,11 @@ function describeRecorded({ changes }: ChangedCluster): string {
   return `recorded ${sentences.join('; ')}${next}`;
 }
 
+function describeLeft(rows: readonly Change[]): string {
+  const sentences = rows.filter(({ effect }) => effect !== 'held back').map(describeChange);
+  return sentences.length === 0 ? '' : `These changes stay in the plan: ${sentences.join('; ')}\n`;
+}
+
 /** The evidence that a change is done. */
 function acceptanceOf(
   { name, changes }: ChangedCluster,
@@ -152,6 +170,12 @@ function acceptanceOf(
   const refused = changes.find(({ effect }) => effect === 'refused');
   if (refused !== undefined) {
     throw new CommandError(`${name} refuses the change: ${describeChange(refused)}. Run \`kvorum plan\` for details`);
+  }
+  const manual = changes.find(({ effect }) => effect === 'manual');
+  if (manual !== undefined) {
+    throw new CommandError(
+      `no step makes the change ${describeChange(manual)} of ${name}: when it is done, use --by-hand with a reason`,
+    );
   }
   const [runbook] = runbooksIn(changes);
   if (runbook === undefined) return undefined;

@@ -4,6 +4,7 @@ import type { Row } from '../../changes/target';
 import { PLATFORMS } from '../../plan/compare-clusters';
 import type { ApplyRun } from './apply-run';
 import type { ClusterOutput } from './cluster-output';
+import { changesEtcdQuota, QUOTA_FINDINGS } from './review/etcd-quota';
 import { isAboutNodeChange } from './review/node-changes';
 import { isAboutReplacedSecret } from './secrets/host-secrets';
 import type { StatusFinding } from './status-findings';
@@ -59,6 +60,8 @@ export async function healthProblems(run: ApplyRun): Promise<readonly string[]> 
   const problems = problemsIn(outcome);
   const isTolerated = (finding: StatusFinding): boolean =>
     isBackupProblem(finding) ||
+    // Only a host update gives a worker the flags that it has missed.
+    finding.id === 'kubelet-flags-differ' ||
     [isAboutSilentWorker, isAboutNodeChange, isAboutReplacedSecret].some((isAbout) => isAbout(run, finding));
   const replacesCapacity = addsWorker(run.cluster) && problems.some((finding) => isAboutSilentWorker(run, finding));
   const blocking = problems.filter(
@@ -87,7 +90,9 @@ export function plansRepair({ rows }: ClusterOutput, findings: readonly StatusFi
 }
 
 /** Whether the runbook of a row ends a finding. */
-function repairs({ runbook, target, effect }: Row, { repair, hosts }: StatusFinding): boolean {
+function repairs(row: Row, { id, repair, hosts }: StatusFinding): boolean {
+  const { runbook, target, effect } = row;
+  if (QUOTA_FINDINGS.includes(id) && changesEtcdQuota(row)) return true;
   if (runbook === undefined || effect !== 'needs a runbook') return false;
   const host = hostOfTarget(target, PLATFORMS);
   return repair.runbooks.includes(runbook) || (hosts.length === 1 && hosts[0] === host);

@@ -1,10 +1,12 @@
 import type { TerraformStack } from 'cdktf';
 import { TerraformOutput } from 'cdktf';
 
+import type { DistributionPlan } from '../../roles/plans';
 import type { MachinePlace, PlannedMachine } from '../planned-machines';
 import type { YandexCloudProps } from '../yandex-cloud-props';
 import { ApiLoadBalancer } from './api-load-balancer';
 import { SecurityGroups } from './security-groups';
+import { SecurityRuleTarget } from './security-rule';
 import { balanceWorkers } from './workers-balancer';
 
 /** How clients reach a cluster. */
@@ -47,6 +49,14 @@ export function addAccess(
     for (const rule of props[role]?.allow ?? []) groups[role].allow(rule);
   }
   return { groups, apiAddress: api?.address, workersAddress };
+}
+
+/** Lets the workers scrape the masters. Pods leave their node with its address, and all other directions are open anyway. */
+export function allowMetrics({ masters, workers }: SecurityGroups, { _metricsPorts = {} }: DistributionPlan): void {
+  const from = SecurityRuleTarget.group(workers.id);
+  for (const [component, ports] of Object.entries(_metricsPorts)) {
+    masters.allow({ name: `workers-metrics-${component}`, from, protocol: 'TCP', ports });
+  }
 }
 
 function addOutput(stack: TerraformStack, name: string, value: string): void {

@@ -12,12 +12,29 @@ export interface LaterFile {
   readonly content: string;
 }
 
+/** The program's settings of CoreDNS. */
+export interface DnsSettings {
+  readonly stubDomains?: Readonly<Record<string, readonly string[]>>;
+  readonly upstreamServers?: readonly string[];
+  readonly replicas?: number;
+}
+
+/** The program's settings of the add-ons. Undefined for one that the cluster does not have. */
+export interface AddonSettings {
+  /** Fields of the KubeProxyConfiguration. */
+  readonly kubeProxy: object | undefined;
+  readonly coreDns: DnsSettings | undefined;
+}
+
 /** The control plane with which a runbook ends, on a cluster that the library installs. */
 export interface AcceptedSettings {
   /** The kubeadm `ClusterConfiguration`, as YAML. */
   readonly configuration: string;
   /** The folder on the masters with kubeadm patches. */
   readonly patches: string;
+  readonly addons: AddonSettings;
+  /** The program's flags for the kubelet: `--v=3`. */
+  readonly kubeletFlags: readonly string[];
   /** The paths of files whose flags and volumes count only if the running cluster already uses them. */
   readonly optionalFiles: readonly string[];
 }
@@ -30,6 +47,10 @@ export interface InstalledControlPlane {
   readonly upgraded: AcceptedSettings;
   /** The files of that version which older masters lack. */
   readonly laterFiles: readonly LaterFile[];
+  /** Its settings according to the program, including those that the operator changes by hand. */
+  readonly wanted: AcceptedSettings;
+  /** What `reconfigure-control-plane` gives the add-ons. */
+  readonly wantedAddons: AddonSettings;
   /** Whether there is a lock, and whether the program has the control plane of that lock. */
   readonly state: 'not locked' | 'accepted' | 'changing';
   /** The defaults on which the program has not decided. */

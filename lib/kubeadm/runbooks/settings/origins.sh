@@ -11,6 +11,12 @@ define_origins() {
 # @find_accepted@
     list_planned "$settings"
   )
+  # list_defaults: what kubeadm writes without the program's flags and variables.
+  list_defaults() (
+    accepted_configuration=$(awk '{ depth = match($0, /[^ ]/) } NF && depth <= skipped { skipped = 0 }
+      !skipped && /^ +extra(Args|Envs):$/ { skipped = depth } !skipped' <<< "$accepted_configuration")
+    list_accepted
+  )
   # list_saved FILE: this kubeadm may reject the settings of an earlier version, which then explain nothing.
   list_saved() { if [ -s "$1" ]; then list_planned "$(cat "$1")" 2> /dev/null || true; fi; }
   # find_origins: writes the lists `accepted` and `recorded`. `manual` gets the names of the accepted edits: the recorded settings
@@ -20,6 +26,11 @@ define_origins() {
     list_accepted > "$scratch/accepted"
     list_settings "$recorded_manifests" > "$scratch/recorded"
     names=$(differing_names accepted recorded)
+    # A setting that still has its default was never delivered.
+    if [ -n "$names" ]; then
+      list_defaults > "$scratch/defaults"
+      names=$(differing_names defaults recorded | comm -12 - <(echo "$names"))
+    fi
     for file in @record@/ClusterConfiguration.yaml @unfinished@/*.yaml; do
       if [ -z "$names" ] || [ ! -s "$file" ]; then continue; fi
       list_saved "$file" > "$scratch/saved"
@@ -31,11 +42,11 @@ define_origins() {
   # kept_names LIST: the accepted edits that new settings leave alone, and that can be copied into another manifest.
   kept_names() {
     differing_names accepted "$1" | comm -13 - "$scratch/manual" |
-      awk '/: (--[a-z0-9-]+|(env|volume) [A-Za-z0-9_.-]+|spec\.[A-Za-z]+|resources|securityContext|[a-z]+Probe)$/'
+      awk '!/^etcd: --data-dir$/ && /: (--[a-z0-9-]+|(env|volume) [A-Za-z0-9_.-]+|spec\.[A-Za-z]+|resources|securityContext|[a-z]+Probe)$/'
   }
 }
 
-# Lines for find_edits: what our runbooks have written needs no confirmation, and neither does what stays.
+# Lines for find_edits: what our runbooks and kubeadm's defaults have written needs no confirmation, and neither does what stays.
 list_known_settings() {
   # @define_origins@
   if has_recorded_manifests; then
@@ -43,6 +54,7 @@ list_known_settings() {
     kept_names new > "$scratch/kept"
     {
       cat "$scratch/accepted"
+      if [ -e "$scratch/defaults" ]; then cat "$scratch/defaults"; fi
       for file in @unfinished@/*.yaml; do list_saved "$file"; done
       awk -F '\t' 'FILENAME == ARGV[1] { kept[$0]; next } $1 in kept' "$scratch/kept" "$scratch/recorded"
     } > "$scratch/old"

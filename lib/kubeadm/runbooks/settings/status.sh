@@ -12,14 +12,31 @@ ask() {
     kubectl() { command kubectl --kubeconfig=/etc/kubernetes/admin.conf "--server=https://$address:6443" --request-timeout=5s "$@"; }
 # @define_comparison@
     find_origins
+    if [ -n "$wanted_configuration" ]; then accepted_configuration=$wanted_configuration list_accepted; else cat "$scratch/accepted"; fi > "$scratch/wanted"
+    # What a master already runs as the program has it is no difference, whether or not the lock and the record know that.
+    differing_names wanted running > "$scratch/unwanted"
+    differing_names accepted running | comm -12 - "$scratch/unwanted" > "$scratch/other"
     # The comparison with the record reports what was edited since.
-    differing_names accepted recorded | comm -23 - "$scratch/manual" | sed 's/^/settings-differ /'
-    sed 's/^/settings-edited /' "$scratch/manual"
+    differing_names accepted recorded | comm -23 - "$scratch/manual" | comm -12 - "$scratch/other" | sed 's/^/settings-differ /'
+    comm -12 "$scratch/manual" "$scratch/unwanted" | sed 's/^/settings-edited /'
+    differing_names recorded running | comm -12 - "$scratch/other" | cut -d : -f 1 | sort -u > "$scratch/strayed"
+    differing_names recorded running | cut -d : -f 1 | sort -u | comm -23 - "$scratch/strayed" | sed 's/^/settings-as-program /'
     echo 'settings-compared yes'
     list_planned "$stored" > "$scratch/stored"
-    differing_names accepted stored | sed 's/^/settings-stored /'
+    differing_names accepted stored | comm -12 - <(differing_names wanted stored) | sed 's/^/settings-stored /'
+# @ask_for_addons@
   )
   in_background compare_settings 2> /dev/null
+}
+
+# Lines for every node. Of two equal flags, the later one counts.
+ask_for_kubelet() {
+  if pid=$(pgrep -o -x kubelet); then
+    tr '\0' '\n' < "/proc/$pid/cmdline" | awk -F = '
+      FILENAME != "-" { wanted[$1] = $0; next }
+      { running[$1] = $0 }
+      END { for (name in wanted) if (FNR && running[name] != wanted[name]) print "settings-of-kubelet", name }' <(echo "$kubelet_flags") - | sort
+  fi
 }
 
 check() {
@@ -48,9 +65,21 @@ check() {
     if [ -n "$in_config_map" ]; then
       found kubeadm-config-differs "$RANK_LATENT" "$severity" '' 'the ConfigMap kubeadm-config, which new masters read, differs from the accepted program in: %s. Apply the settings of the program: %s' "$in_config_map" "$advice"
     fi
+    for addon in kube-proxy coredns; do
+      names=$(for host in $masters; do lines_of "$host" "settings-of-$addon"; done | head -n 1 | xargs)
+      if [ -n "$names" ]; then
+        found addon-settings-differ "$RANK_LATENT" "$severity" '' '%s differs from the accepted program in: %s. Apply the settings of the program: %s' "$addon" "${names// /, }" "$advice"
+      fi
+    done
     if [ -n "$begun" ] && [ "$unfinished" != reconfigure-control-plane ]; then
       found control-plane-unfinished "$RANK_LATENT" "$severity" '' 'a change of the control plane was started and has not finished. Apply the settings of the program: %s' "$advice"
     fi
   }
   check_settings
+  for host in $masters $workers; do
+    names=$(setting_names "$host" settings-of-kubelet)
+    if [ -n "$names" ]; then
+      found kubelet-flags-differ "$RANK_LATENT" @severity@ "$host" 'the kubelet differs from the accepted program in: %s. If the plan has no change for this host, correct /var/lib/kubelet/kubeadm-flags.env there, and restart the kubelet. Otherwise run: %s' "$names" "$(as_command 'npx kvorum apply')"
+    fi
+  done
 }

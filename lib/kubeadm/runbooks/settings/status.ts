@@ -3,6 +3,7 @@ import type { StatusParts } from '../../../runbooks/cluster';
 import { RECORD } from '../../facts/paths';
 import { defineComparison } from '../steps/manifest-settings';
 import type { InstalledControlPlane } from './accepted';
+import { askForAddons } from './addons';
 import { defineOrigins } from './origins';
 import source from './status.sh';
 import { UNFINISHED } from './unfinished';
@@ -12,27 +13,36 @@ const BASH = new BashFile(source);
 /**
  * Makes `status.sh` compare the control plane with the accepted program. Without a lock, it compares the masters with each other.
  *
- * @param kubernetes The cluster's version.
+ * @param cluster Its version, and whether etcd runs on its masters.
  */
 export function withSettingsCheck(
   status: StatusParts,
-  kubernetes: string,
+  cluster: { readonly kubernetes: string; readonly hasEtcd: boolean },
   controlPlane: InstalledControlPlane | undefined,
 ): StatusParts {
   if (controlPlane === undefined || controlPlane.state === 'not locked') return status;
-  const { accepted, state } = controlPlane;
+  const { accepted, wanted, state } = controlPlane;
   const questions = BASH.lines('ask', {
-    version: kubernetes,
+    version: cluster.kubernetes,
     record: RECORD,
     unfinished: UNFINISHED,
     define_origins: defineOrigins(accepted),
-    define_comparison: defineComparison({ kubernetes }, { patches: accepted.patches, hasEtcd: false }),
+    define_comparison: defineComparison(cluster, { patches: accepted.patches, hasEtcd: cluster.hasEtcd }),
+    ask_for_addons: askForAddons(cluster, accepted.addons),
   });
   // A runbook may have made the change, which is then only waiting for `kvorum accept`.
   const verdicts = BASH.lines('check', { severity: state === 'changing' ? 'note' : 'problem' });
   return {
     ...status,
-    variables: { accepted_configuration: accepted.configuration.trimEnd() },
+    variables: {
+      ...status.variables,
+      accepted_configuration: accepted.configuration.trimEnd(),
+      wanted_configuration: wanted.configuration === accepted.configuration ? '' : wanted.configuration.trimEnd(),
+      kubelet_flags: accepted.kubeletFlags.join('\n'),
+    },
+    ...(accepted.kubeletFlags.length > 0 && {
+      workerQuestions: `${BASH.lines('ask_for_kubelet')}\n${status.workerQuestions ?? ''}`,
+    }),
     questions: `${questions}\n${status.questions}`,
     afterwards: `${status.afterwards}\n${verdicts}`,
   };

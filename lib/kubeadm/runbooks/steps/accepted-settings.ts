@@ -8,6 +8,7 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { applySettings } from '../reconfigure-control-plane';
 import type { AcceptedSettings } from '../settings/accepted';
 import { findAccepted } from '../settings/accepted';
+import { keepAddonSettings } from '../settings/addons';
 import source from './accepted-settings.sh';
 
 const BASH = new BashFile(source);
@@ -43,9 +44,9 @@ export function storeAcceptedSettings({ masterNames }: KubeadmRunbookCluster, se
   };
 }
 
-/** Restarts the components whose manifests differ from the settings, one master at a time. */
+/** Restarts the components whose manifests differ from the settings, one master at a time, and then the add-ons that differ. */
 export function applyAcceptedSettings(cluster: KubeadmRunbookCluster, settings: AcceptedSettings): readonly Step[] {
-  return cluster.masters.flatMap((host) => [
+  const restarts = cluster.masters.flatMap((host) => [
     {
       ...applySettings(cluster, host, { patches: settings.patches, findSettings: findAccepted(settings) }),
       title: text('The control plane on the host has the settings of the program'),
@@ -53,6 +54,7 @@ export function applyAcceptedSettings(cluster: KubeadmRunbookCluster, settings: 
     },
     { ...checkMasterHealth(cluster, host), id: `works-settings-${host.name}` },
   ]);
+  return [...restarts, ...keepAddonSettings(cluster, settings.addons)];
 }
 
 /** Ends a restore with the accepted control plane, because the snapshot may have an older one. */

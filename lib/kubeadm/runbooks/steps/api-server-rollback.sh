@@ -56,9 +56,7 @@ restart_with_rollback() {
     done
     set_manifest kube-apiserver "$new/kube-apiserver.yaml"
     put_back_manifests kube-apiserver
-    start_seconds=@start_seconds@
-    if ((${given_seconds:-0} > start_seconds)); then start_seconds=$given_seconds; fi
-    if [ "$start_seconds" -gt @longest_start_seconds@ ]; then start_seconds=@longest_start_seconds@; fi
+    # @find_start_seconds@
     if ! wait_until_ready "$start_seconds"; then
       roll_back
       if wait_until_ready @return_seconds@; then
@@ -67,17 +65,26 @@ restart_with_rollback() {
       else
         result='It was rolled back, but is still not ready'
       fi
-      result="the API server of $host was not ready $start_seconds seconds after the change. $result. Its log is in @failed_log@ there"
-      printf '%s\n' "${run_id-}" "$result" > @rolled_back@
-      echo "$result" >&2
-      exit 1
+      fail_permanently "the API server of $host was not ready $start_seconds seconds after the change. $result. Its log is in @failed_log@ there"
     fi
   fi
   rm -rf @previous@ @waiting@ @rolled_back@
 }
 
-# The script repeats a step that has failed. That would take the API server down a second time.
+find_start_seconds() {
+  start_seconds=@start_seconds@
+  if ((${given_seconds:-0} > start_seconds)); then start_seconds=$given_seconds; fi
+  if [ "$start_seconds" -gt @longest_start_seconds@ ]; then start_seconds=@longest_start_seconds@; fi
+}
+
+# The script repeats a step that has failed. That would take the component down a second time.
 stop_after_rollback() {
+  # fail_permanently REASON: ends this attempt, and every later one of this run.
+  fail_permanently() {
+    printf '%s\n' "${run_id-}" "$1" > @rolled_back@
+    echo "$1" >&2
+    exit 1
+  }
   if [ -n "${run_id-}" ] && grep -qsxF "$run_id" @rolled_back@; then tail -n 1 @rolled_back@ >&2 && exit 1; fi
 }
 
@@ -86,7 +93,7 @@ has_rolled_back() {
   grep -qsxF "$run_id" @rolled_back@
 }
 rollback_succeeded() {
-  test ! -e @previous@
+  test ! -e @previous@ -a ! -e @previous_etcd@
 }
 
 # No interrupted change keeps the API server down

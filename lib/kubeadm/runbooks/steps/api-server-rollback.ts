@@ -18,7 +18,11 @@ const RETURN_SECONDS = 300;
 /** The time that a step needs for a failed start and its rollback. */
 export const ROLLBACK_SECONDS = LONGEST_START_SECONDS + RETURN_SECONDS;
 
+/** The folder in which a master keeps the manifest of etcd until the member has started with a new one. */
+export const PREVIOUS_ETCD = '/var/lib/kvorum/previous-etcd';
+
 const VALUES = {
+  previous_etcd: PREVIOUS_ETCD,
   previous: '/var/lib/kvorum/previous-api-server',
   rolled_back: '/var/lib/kvorum/rolled-back',
   failed_log: '/var/lib/kvorum/failed-api-server.log',
@@ -28,9 +32,17 @@ const VALUES = {
   return_seconds: RETURN_SECONDS,
 };
 
-const WITH_FUNCTIONS = { ...VALUES, functions: BASH.lines('functions', VALUES) };
+/** What all steps with a rollback share. `find_start_seconds` sets `start_seconds` to the time that a component gets. */
+export const ROLLBACK_VALUES = {
+  rolled_back: VALUES.rolled_back,
+  return_seconds: RETURN_SECONDS,
+  find_start_seconds: BASH.lines('find_start_seconds', VALUES),
+  stop_after_rollback: BASH.lines('stop_after_rollback', VALUES),
+};
 
-/** Commands for a master. They succeed if this run has rolled back its API server, and if that is ready again. */
+const WITH_FUNCTIONS = { ...VALUES, ...ROLLBACK_VALUES, functions: BASH.lines('functions', VALUES) };
+
+/** Commands for a master. They succeed if this run has rolled back a component, and if that works again. */
 export const ROLLBACK_CHECKS = {
   has_rolled_back: BASH.lines('has_rolled_back', VALUES),
   rollback_succeeded: BASH.lines('rollback_succeeded', VALUES),
@@ -62,7 +74,7 @@ export function rollbackLines(files: readonly NewFile[]): typeof WITHOUT_ROLLBAC
   return {
     new_files: `new_files=(${entries.join(' ')})`,
     check_new_files: BASH.lines('check_new_files', VALUES),
-    stop_after_rollback: BASH.lines('stop_after_rollback', VALUES),
+    stop_after_rollback: ROLLBACK_VALUES.stop_after_rollback,
     restart_with_rollback: BASH.lines('restart_with_rollback', WITH_FUNCTIONS),
   };
 }

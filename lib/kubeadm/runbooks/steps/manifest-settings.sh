@@ -5,7 +5,7 @@
 define_comparison() {
   scratch=$(mktemp -d /run/kvorum-edits.XXXXXX)
   trap 'rm -rf "$scratch"' EXIT
-  stored=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
+  # @find_stored@
   # kubectl reads the YAML, so its style does not count. Its errors would quote the file.
   read_manifest() {
     # shellcheck disable=SC2016 # these are variables of the template
@@ -62,19 +62,25 @@ define_comparison() {
   }
   # list_planned CONFIGURATION
   list_planned() {
-    local folder
+    local folder settings=$1
     folder=$(mktemp -d "$scratch/XXXXXX")
     {
-      printf '%s\n' "$1"
+      printf '%s\n' "$settings"
 # @this_host@
     } > "$folder/kubeadm.conf"
-    KUBEADM_INIT_DRYRUN_DIR=$folder kubeadm init phase control-plane all --dry-run --config="$folder/kubeadm.conf" > /dev/null
+# @plan_others@
 # @plan_etcd@
     # kubeadm 1.31 writes them to a subfolder.
     find "$folder" -mindepth 2 -name '*.yaml' -exec mv {} "$folder" ';'
     list_settings "$folder"
   }
   list_settings /etc/kubernetes/manifests > "$scratch/running"
+}
+find_stored() {
+  stored=$(kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}')
+}
+plan_others() {
+    KUBEADM_INIT_DRYRUN_DIR=$folder kubeadm init phase control-plane all --dry-run --config="$folder/kubeadm.conf" > /dev/null
 }
 plan_etcd() {
     KUBEADM_INIT_DRYRUN_DIR=$folder kubeadm init phase etcd local --dry-run --config="$folder/kubeadm.conf" > /dev/null

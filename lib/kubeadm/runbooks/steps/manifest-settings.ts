@@ -1,6 +1,8 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { ClusterVersion } from '../../facts/kubeadm-api';
 import { kubeadmApi } from '../../facts/kubeadm-api';
+import { PATCHES } from '../../facts/paths';
+import { printPlannedPatches } from '../settings/metrics';
 import source from './manifest-settings.sh';
 
 const BASH = new BashFile(source);
@@ -9,22 +11,33 @@ const BASH = new BashFile(source);
 export interface ManifestScope {
   /** The folder with kubeadm patches. */
   readonly patches: string | undefined;
-  /** Whether it also writes the manifest of etcd. */
-  readonly hasEtcd: boolean;
+  /** Whether it also writes the manifest of etcd, or only that. The API is not needed then. */
+  readonly hasEtcd: boolean | 'only';
 }
 
-/** Lines for a master that print its `InitConfiguration`, as the next document after a `ClusterConfiguration`. */
-export function printInitConfiguration(cluster: ClusterVersion, patches?: string): string {
+/**
+ * Lines for a master that print its `InitConfiguration`, as the next document after the `ClusterConfiguration` in `$settings`.
+ *
+ * @param folder Where kubeadm writes the manifests, as a shell expression.
+ */
+export function printInitConfiguration(cluster: ClusterVersion, patches?: string, folder = '$new'): string {
   const ofHost = BASH.lines('this_host', { api: kubeadmApi(cluster) });
-  return patches === undefined ? ofHost : `${ofHost}\n${BASH.lines('with_patches', { folder: patches })}`;
+  if (patches === undefined) return ofHost;
+  const ofPatches = patches === PATCHES ? printPlannedPatches(folder) : BASH.lines('with_patches', { folder: patches });
+  return `${ofHost}\n${ofPatches}`;
 }
+
+const OTHER_PODS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** Lines for a master that list the settings of its manifests in `$scratch/running`, set `stored`, and define `list_planned`. */
 export function defineComparison(cluster: ClusterVersion, { patches, hasEtcd }: ManifestScope): string {
+  const hasOthers = hasEtcd !== 'only';
   return BASH.lines('define_comparison', {
-    pods: `kube-apiserver kube-controller-manager kube-scheduler${hasEtcd ? ' etcd' : ''}`,
-    this_host: printInitConfiguration(cluster, patches),
-    plan_etcd: hasEtcd ? BASH.lines('plan_etcd') : '',
+    pods: [...(hasOthers ? OTHER_PODS : []), ...(hasEtcd === false ? [] : ['etcd'])].join(' '),
+    find_stored: hasOthers ? BASH.lines('find_stored') : '',
+    this_host: printInitConfiguration(cluster, patches, '$folder'),
+    plan_others: hasOthers ? BASH.lines('plan_others') : '',
+    plan_etcd: hasEtcd === false ? '' : BASH.lines('plan_etcd'),
   });
 }
 

@@ -25,10 +25,10 @@ interface Rewrite extends ManifestScope {
 /** Stops at the manual edits that new settings would remove. The procedure sets `configuration` and `replaced`. */
 export function confirmEditsBeforeSettings(
   cluster: KubeadmRunbookCluster,
-  patches?: string,
+  scope: ManifestScope,
   accepted?: AcceptedSettings,
 ): readonly Step[] {
-  return confirmEdits(cluster, { operation: 'reconfigure', patches, hasEtcd: false, accepted });
+  return confirmEdits(cluster, { operation: 'reconfigure', ...scope, accepted });
 }
 
 /** Stops at the manual edits that an upgrade would remove. Masters that the library installs have a record of their edits instead. */

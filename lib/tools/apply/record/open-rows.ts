@@ -65,10 +65,16 @@ export function describeOpenRows(name: string, rows: readonly Row[], isDryRun = 
       row.effect !== 'held back' && !mayBeNewDefault(row) && groups.every(([delivery]) => delivery !== row.delivery),
   );
   const isCompared = ({ effect }: Row): boolean => effect !== 'not compared';
+  // Their advice has the command that records them.
+  const isManual = ({ effect }: Row): boolean => effect === 'manual';
   const parts = [
     ...groups.map(([delivery, title]) => [title, rows.filter((row) => row.delivery === delivery)] as const),
     ['These new defaults have waited. Run apply again', rows.filter(mayBeNewDefault)] as const,
-    [`${manual}. Make them, then run \`kvorum accept ${name}\``, rest.filter(isCompared)] as const,
+    [`${manual}. Make them`, rest.filter(isManual)] as const,
+    [
+      `${manual}. Make them, then run \`kvorum accept ${name}\``,
+      rest.filter((row) => isCompared(row) && !isManual(row)),
+    ] as const,
     [
       `The lock does not have these values yet. If the cluster has them, run \`kvorum accept ${name}\``,
       rest.filter((row) => !isCompared(row)),

@@ -32,7 +32,12 @@ export async function findLostChanges(
     (key) => older?.objects[key] !== deployed.objects[key] || !isSame(older?.network?.[key], deployed.network?.[key]),
   );
   const others: string[] = [];
-  for (const row of older === undefined ? [] : compareClusters(older, deployed)) {
+  // The operator has just said that the cluster has these changes.
+  const isJustAccepted =
+    deployed.accepted?.byHand !== undefined &&
+    !isSame(deployed.accepted, older?.accepted) &&
+    deployed.revision.number - 1 === applied?.revision.number;
+  for (const row of older === undefined || isJustAccepted ? [] : compareClusters(older, deployed)) {
     // An adopted record lacks the objects that the program is about to send.
     if (row.delivery === 'deletion' && Object.hasOwn(wanted.objects, row.target.name)) continue;
     const isUnchecked = row.delivery === 'person' || row.delivery === 'interactive' || row.effect === 'needs a runbook';

@@ -4,6 +4,7 @@ import { readPlan } from '../../project/deployed-clusters';
 import { CommandError } from '../../system/errors';
 import type { ClusterOutput } from '../cluster-output';
 import { withStatusTask } from '../health';
+import { changesEtcdQuota } from '../review/etcd-quota';
 import { formatTasks } from './run-tasks';
 import { runbookArguments } from './runbook-arguments';
 import type { Selection } from './select-tasks';
@@ -37,7 +38,8 @@ export function schedule(cluster: ClusterOutput, selection: Selection, defersMan
     runbookArguments(cluster.folder, name, plan ?? ''),
   );
   // The hosts get nothing while a change waits that only a person can make.
-  const first = tasksBeforeRunbook(cluster, defersManifests ? { ...selection, skipsManifests: true } : selection);
+  const isDeferred = defersManifests || cluster.rows.some(changesEtcdQuota);
+  const first = tasksBeforeRunbook(cluster, isDeferred ? { ...selection, skipsManifests: true } : selection);
   if (typeof plan !== 'string' || task === undefined) return { first: [], runbook: undefined, last: first };
   return { first, runbook: { task, plan }, last: tasksAfterRunbook(cluster, selection) };
 }
