@@ -7,6 +7,7 @@ import { createCluster } from './change/creation';
 import { makeChanges } from './change/everyday';
 import { harden } from './change/hardening';
 import { repairHosts } from './change/repairs';
+import { changeSettings, expectSettings } from './change/settings';
 
 const FIRST = "{ name: 'master-0', address: '10.0.0.10' },";
 const OTHERS = `
@@ -56,12 +57,14 @@ describeJourney('change', {}, (journey, step) => {
   repairHosts(journey, step);
   harden(journey, step);
   makeChanges(journey, step);
+  changeSettings(journey, step);
 
   step('goes back to three masters, although apply is killed', async () => {
     await journey.boot(...MASTERS.slice(1));
     journey.edit(['replicas: 1', 'replicas: 3'], [FIRST, FIRST + OTHERS]);
     await scale('join-master-1');
     await expectMasters(MASTERS);
+    await expectSettings(journey, MASTERS);
   });
 
   step('destroys the cluster, and keeps its backups, a mounted volume and the firewall rules of others', async () => {

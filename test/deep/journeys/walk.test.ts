@@ -12,11 +12,12 @@ import { expectProgram, saveCreatedNodes } from './walk/live-state';
 
 const OWNERS = ['Kubeadm', 'master', 'worker', 'group', 'NodeLocalEndpoint'];
 const IN_LAB = CHANGES.filter(({ inLab }) => inLab);
-const OF_HOSTS = IN_LAB.filter(({ key }) => /\.(?:kubelet|healthPort)$/.test(key));
+const OF_HOSTS = IN_LAB.filter(({ title }) => /[. ](?:kubelet|healthPort)$/.test(title));
 const OF_NODES = IN_LAB.filter(({ key }) => /\.(?:labels|taints|zone|mastersSchedulable)$/.test(key));
-const OF_CONTROL_PLANE = IN_LAB.filter((change) => ![...OF_HOSTS, ...OF_NODES].includes(change));
+const OF_ADDONS = IN_LAB.filter(({ key }) => /\.(?:kubeProxy|coreDns)$/.test(key));
+const OF_CONTROL_PLANE = IN_LAB.filter((change) => ![...OF_HOSTS, ...OF_NODES, ...OF_ADDONS].includes(change));
 /** What the terminal shows when the first master has a change, and the last one does not. */
-const HALFWAY = /(?:settings|certificate)-master-1: starting/;
+const HALFWAY = /(?:etcd|settings|certificate)-master-1: starting/;
 
 const random = randomNumbers();
 const pick = <T>(list: readonly T[]): T => list[random(list.length)];
@@ -137,11 +138,12 @@ describeJourney('walk', { judges: ['openssl'] }, (journey, step) => {
 
   const moves = [
     plain(OF_CONTROL_PLANE, OF_NODES),
-    plain(OF_NODES),
+    plain(OF_NODES, OF_ADDONS),
     revert,
     interrupted(OF_CONTROL_PLANE, HALFWAY),
     interrupted(OF_CONTROL_PLANE, HALFWAY, IN_LAB),
     interrupted(OF_HOSTS, /: updated \(/),
+    interrupted(OF_ADDONS, /ok +coredns/),
     withoutJournals,
     workerOff,
     workerReturns,

@@ -6,7 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { loadAll } from 'js-yaml';
 
 import { textsBelow } from '../../support/folders';
-import { CHANGES } from './changes';
+import { CHANGES, propsOf } from './changes';
 import type { Outcome } from './changes';
 import { useProject } from './project';
 import type { Output } from './project';
@@ -85,6 +85,20 @@ test.each(withOutcome('delivered'))('$title has a step for all that it changes',
   const isReplaced = 'worker.name' in after || 'worker.address' in after;
   for (const host of isReplaced ? [] : ['master-0', 'worker-0']) {
     if (!isDeepStrictEqual(registration(deployed, host), registration(changed, host)))
-      expect(deliveries).toContain('node');
+      expect(deliveries).toContain(propsOf(after, 'Kubeadm').extraArgs?.kubelet ? 'host update' : 'node');
   }
 });
+
+test.each(withOutcome('manual').filter(({ key }) => key.startsWith('Kubeadm.')))(
+  '$title holds back no other setting, and the runbook leaves it as it is',
+  ({ before, after }) => {
+    const flag = { 'Kubeadm.extraArgs': { etcd: { 'snapshot-count': '5000' } } };
+    const deployed = synth(before);
+    const [both, alone] = [synth({ ...after, ...flag }, deployed), synth({ ...before, ...flag }, deployed)];
+    expect(openRows(both).map(({ effect }) => effect)).toEqual(['manual']);
+    const settingsOf = ({ read }: Output) =>
+      /^configuration='[^]*?'$/m.exec(read('runbooks/reconfigure-control-plane.sh'))![0];
+    expect(settingsOf(both)).toContain('snapshot-count');
+    expect(settingsOf(both)).toBe(settingsOf(alone));
+  },
+);

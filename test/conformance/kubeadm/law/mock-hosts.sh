@@ -41,6 +41,8 @@ boot() {
 join_cluster() {
   mkdir -p /var/lib/kubelet /etc/kubernetes/manifests
   kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches
+  sed -nE '/kubeletExtraArgs:/,/^[a-z]/{s/^ *- name: (.*)/--\1=/p; s/^ *value: "?([^"]*)"?/\1/p}' /etc/kvorum/kubeadm.yaml | paste -d '' - - |
+    grep -v '^--node-labels=' | LC_ALL=C sort | xargs | sed 's/.*/KUBELET_KUBEADM_ARGS="&"/' > /var/lib/kubelet/kubeadm-flags.env
   touch /var/lib/kvorum/{member,begun-join} /etc/kubernetes/kubelet.conf
   [ -e /etc/kvorum/pki/ca.key ] || return 0
   touch /etc/kubernetes/admin.conf
