@@ -31,8 +31,10 @@ import {
   withoutNewDefaults,
 } from './changes/defaults';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
+import { manualFiles, withoutManualChanges } from './changes/manual-settings';
 import { addMarkNodes } from './changes/mark-nodes';
 import { postponeDefaults } from './changes/postpone-defaults';
+import { metricsPorts } from './configuration/addon-settings';
 import { limitsAnonymous } from './configuration/authentication';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
@@ -70,6 +72,7 @@ import { CA_LIST_FILE } from './runbooks/authorities/compare';
 import { withStandardSource } from './props/secrets/standard-source';
 import { KEY_LIST_FILE } from './runbooks/encryption/snapshot-keys';
 import { reportCluster } from './validation/cluster-findings';
+import { checkOwnCorefile } from './validation/validate-addons';
 import { validateCluster } from './validation/validate-cluster';
 
 /**
@@ -122,12 +125,14 @@ export class Kubeadm implements IDistribution {
     const backup = addEtcdBackup(context.chart, plan.input, plan.props);
     if (backup !== undefined && input.etcd?.backup === undefined) markDefaultBackup(context.chart, backup);
     addPlannedHosts(context.chart, plan);
+    checkOwnCorefile(context.chart, plan.props);
     const ca = this.props.secrets.kubernetesCa.certificate;
     return {
       machines: this.machines(context, plan, plan === wanted ? controlPlane : controlPlaneOf(plan)),
       ca,
       steps: joinSteps(context, plan, addMarkNodes(context, plan)),
       isRunning: this.props.phase === 'steady',
+      _metricsPorts: metricsPorts(plan),
       _podTransport: calicoSettings(this.props.network)?.transport,
       ...(input.etcd?.external === undefined && { etcdQuota: etcdQuota(this.props.extraArgs?.etcd ?? {}) }),
     };
@@ -229,10 +234,9 @@ export class Kubeadm implements IDistribution {
       // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
-    for (const [i, { source, content }] of (
-      (context.deployed && deliveredFiles(plan, context.deployed)) ??
-      []
-    ).entries()) {
+    const forRunbooks = withoutManualChanges(plan, context.deployed);
+    const delivered = context.deployed === undefined ? [] : deliveredFiles(forRunbooks, context.deployed);
+    for (const [i, { source, content }] of delivered.entries()) {
       // The runbook reconfigure-control-plane copies it to the masters. Even plain text may hold credentials.
       new OutputFile(files, `changed-file-${i}`, { path: `${context.folder}/${source}`, content, mode: 0o600 });
     }
@@ -242,7 +246,7 @@ export class Kubeadm implements IDistribution {
     if (hasApplyScript(plan)) {
       new OutputFile(files, 'apply', {
         path: `${context.folder}/${applyScriptPath(plan)}`,
-        content: renderApplyScript(plan, controlPlane),
+        content: renderApplyScript(plan, controlPlane, manualFiles(forRunbooks)),
         mode: 0o755,
       });
       new OutputFile(files, 'ca', { path: `${context.folder}/ca.crt`, content: secrets.kubernetesCa.certificate });

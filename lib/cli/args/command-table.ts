@@ -462,6 +462,12 @@ export const COMMANDS = {
         value: 'REASON',
         description: 'accept a change that was made without the script; the lock keeps the reason',
       },
+      only: {
+        type: 'string',
+        value: 'CHANGE',
+        multiple: true,
+        description: 'with --by-hand: the setting or the runbook that is done, if the plan has several: extraArgs.etcd',
+      },
       forget: { type: 'boolean', description: 'remove clusters that no longer exist from the lock' },
       ...clusterFiles,
     },

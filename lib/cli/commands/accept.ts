@@ -23,6 +23,7 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   );
   if (ways.length > 1) throw new UsageError(`--${ways[0]} and --${ways[1]} exclude each other`);
   if (values['by-hand']?.trim() === '') throw new UsageError('--by-hand requires a reason');
+  if (values.only !== undefined && values['by-hand'] === undefined) throw new UsageError('--only requires --by-hand');
   if (values.ordinary === true) return acceptOrdinary(given, out, err);
   if (values['from-cluster'] === true) return acceptFromCluster(given, out, err);
   if (values.context !== undefined && values.adopt !== true)

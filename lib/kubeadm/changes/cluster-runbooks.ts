@@ -38,6 +38,7 @@ import { adoptionOf } from './adopt-hardening';
 import { ANONYMOUS_FIELD, mayLackAnonymousLimit } from './anonymous-requests';
 import { deliveredFiles } from './changed-files';
 import { describeCluster, HARDENING_FIELD, recordedKeyNumber, recordedServers } from './describe-cluster';
+import { manualFiles, withoutManualChanges } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
 import { acceptedMarks, wantedMarks } from './node-settings';
 
@@ -46,7 +47,8 @@ import { acceptedMarks, wantedMarks } from './node-settings';
  *
  * @param deployed The cluster as recorded in the lock, which the runbooks describe until a change is accepted.
  */
-export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
+export function clusterRunbooks(program: ClusterPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
+  const plan = withoutManualChanges(program, deployed);
   const runbooks = runbooksOf(plan, deployed);
   const rollback = deployed && rollbackPlan(plan, deployed, runbooks);
   return [...runbooks.files(), ...(rollback === undefined || isRefusal(rollback) ? [] : rollback.files())];
@@ -66,10 +68,7 @@ function rollbackPlan(
 ): Plan | Refusal | undefined {
   if (!changedProps(plan, deployed).every((key) => AFTER_ROLLBACK.test(key))) return undefined;
   const { configuration } = runbooks._cluster.controlPlane!.accepted;
-  return runbooks._reconfigureWithFiles(
-    { ...programSettings(plan), configuration },
-    deliveredFiles(plan, deployed) ?? [],
-  );
+  return runbooks._reconfigureWithFiles({ ...programSettings(plan), configuration }, deliveredFiles(plan, deployed));
 }
 
 /**
@@ -78,11 +77,17 @@ function rollbackPlan(
  * and the workers to remove.
  */
 export function changePlans(
-  plan: ClusterPlan,
+  program: ClusterPlan,
   deployed: ClusterRecord,
   machines?: MachineChanges,
 ): readonly (Plan | Refusal)[] {
+  const plan = withoutManualChanges(program, deployed);
   const runbooks = runbooksOf(plan, deployed);
+  const [manualFile] = manualFiles(plan);
+  if (manualFile !== undefined && masterPlans(plan, deployed, runbooks).length > 0) {
+    const reason = `a new master would get another ${manualFile} than the running ones`;
+    return [createRejection(OPERATIONS.notServed, reason, 'make these changes one at a time')];
+  }
   const plans = [
     ...versionPlans(plan, deployed, runbooks),
     ...(hardeningPlans(plan, deployed, runbooks) ?? settingsPlans(plan, deployed, runbooks)),
@@ -99,9 +104,7 @@ export function changePlans(
     limitsAnonymous(plan.props) &&
     mayLackAnonymousLimit(deployed) &&
     changedSettings(describeCluster(plan, deployed), deployed).length === 0;
-  return addsFlag
-    ? [runbooks._reconfigureWithFiles(programSettings(plan), deliveredFiles(plan, deployed) ?? [])]
-    : plans;
+  return addsFlag ? [runbooks._reconfigureWithFiles(programSettings(plan), deliveredFiles(plan, deployed))] : plans;
 }
 
 /** The runbooks for changed masters, etcd servers and zones, and for removed workers. */
@@ -170,11 +173,10 @@ export function upgradePlans(
 }
 
 /**
- * Settings that reach running masters through manifests, certificates and the audit policy. Others need files, or
- * new machines.
+ * Settings that reach a running cluster through manifests, certificates, the audit policy and the add-ons' ConfigMaps.
  */
 const IN_MANIFESTS =
-  /^kubeadm (apiServerProxy|audit|auditLog|certificateRenewal|certSANs|clientCa|drainWatches|endpointNames|folders|nodeFailure|signingCa|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
+  /^kubeadm (apiServerProxy|audit|auditLog|certificateRenewal|certSANs|clientCa|coreDns|drainWatches|endpointNames|exposeMetrics|extraArgs\.etcd|folders|kubeProxy|localEtcd|nodeFailure|signingCa|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
 /** Settings that reach running masters through the API server's files. */
 const IN_FILES = /^kubeadm (files|fileContents|oidc)\b/;

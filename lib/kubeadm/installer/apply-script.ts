@@ -48,7 +48,11 @@ export function createsMachines({ input }: ClusterLayout): boolean {
 }
 
 /** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers if they have any, and joins or updates them. */
-export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
+export function renderApplyScript(
+  plan: ClusterPlan,
+  controlPlane: ControlPlane,
+  manualFiles: readonly string[],
+): string {
   const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   const includes = [
     defineFail({ name: 'reject', code: 64 }),
@@ -65,7 +69,9 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
   ];
   return source
     .replace('# @includes@\n', () => includes.join('\n'))
-    .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
+    .replace('# @config@', () =>
+      [...renderVariables(plan, controlPlane), `manual_files=${array(manualFiles)}`].join('\n'),
+    )
     .replace('@title@', () => title);
 }
 

@@ -52,8 +52,6 @@ export const KUBEADM: RunbookCatalogue = {
   'Both the new etcd members and the old ones must be running.': 'Должны работать и новые, и старые участники etcd.',
   'You can now remove members that are not in the list. If the etcd `scale-masters` runbook is waiting, it continues automatically.':
     'Участников, которых нет в списке, теперь можно удалить. Если `scale-masters` этого etcd ждёт, он продолжит сам.',
-  'Applies new settings to the API server, scheduler and controller manager, one master at a time.':
-    'Применяет новые настройки API-сервера, планировщика и менеджера контроллеров на master-узлах, по одному.',
   'To change the version, use `upgrade-kubernetes`. If a master is lost, use `replace-master`.':
     'Для смены версии используйте `upgrade-kubernetes`. Если master-узел потерян, используйте `replace-master`.',
   'Repairs an API server that fails to start after an audit policy change.':

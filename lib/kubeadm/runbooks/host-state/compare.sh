@@ -186,7 +186,9 @@ works() {
       kube-controller-manager) url=https://127.0.0.1:10257/healthz ;;
       kube-scheduler) url=https://127.0.0.1:10259/healthz ;;
     esac
-    curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"
+    if curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"; then return 0; fi
+    # A controller that serves its metrics on the host's address does not listen on the loopback address.
+    [[ $url = */healthz ]] && curl --silent --fail --insecure --max-time 5 --output /dev/null "${url/127.0.0.1/$address}"
   }
 }
 

@@ -17,10 +17,11 @@ planned_objects() {
     {
       kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
       printf '\n---\napiVersion: kubeadm.k8s.io/@api@\nkind: InitConfiguration\nlocalAPIEndpoint: {advertiseAddress: %s}\n' "$address"
-      # @proxy_mode@
+      # @proxy_configuration@
     } > "$new/kubeadm.conf"
     kubeadm init phase addon "$addon" --print-manifest --config="$new/kubeadm.conf" > "$new/all"
   fi
+  # @dns_settings@
   awk -v RS='(^|\n)---\n' -v folder="$new" '/[^ \n]/ { print "---\n" $0 > (folder (/(^|\n)kind: "?ConfigMap/ ? "/settings" : "/objects")) }' "$new/all"
   # put_back FILE: saves the objects of the file as the cluster has them, replaces them, and restarts the Pods.
   put_back() {
@@ -39,8 +40,8 @@ list_versions() {
     kubectl get --ignore-not-found -f /run/kvorum-addon/objects -o 'jsonpath={range .items[*]}{.metadata.uid} {.metadata.generation} {.metadata.resourceVersion}{"\n"}{end}' | awk '{ print $1, $2 }'
   }
 }
-proxy_mode() {
-      printf -- '---\napiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: @mode@\n'
+proxy_configuration() {
+      printf -- '---\n%s\n' @document@
 }
 
 # The objects of the add-on are as planned, except its ConfigMap

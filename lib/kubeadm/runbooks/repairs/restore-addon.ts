@@ -1,3 +1,4 @@
+import { quoteBashWord } from '../../../core/output/bash-word';
 import { SECRET_WORDS } from '../../../core/secrets/secret-names';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
@@ -8,6 +9,7 @@ import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
 import { kubeadmApi } from '../../facts/kubeadm-api';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { editDnsManifest } from '../settings/addons';
 import source from './restore-addon.sh';
 
 const BASH = new BashFile(source);
@@ -16,9 +18,19 @@ const LIST_VERSIONS = BASH.lines('list_versions');
 /** Restores the objects of CoreDNS, kube-proxy or the Pod network. */
 export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
   const { kubeProxyMode: mode, masterNames } = cluster;
+  const addons = cluster.controlPlane?.accepted.addons;
+  const fields = addons === undefined ? mode && { mode } : { mode: 'iptables', ...addons.kubeProxy };
+  const document = {
+    apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+    kind: 'KubeProxyConfiguration',
+    ...(fields || {}),
+  };
   const planned = BASH.lines('planned_objects', {
     api: kubeadmApi(cluster),
-    proxy_mode: mode === undefined ? '' : BASH.lines('proxy_mode', { mode }),
+    proxy_configuration: fields
+      ? BASH.lines('proxy_configuration', { document: quoteBashWord(JSON.stringify(document)) })
+      : '',
+    dns_settings: editDnsManifest(addons?.coreDns),
   });
   return {
     name: 'restore-addon',

@@ -75,6 +75,10 @@ repairs() {
           ;;
         parameter) found kernel-parameter-changed "$rank" problem "$host" 'the kernel parameter %s is no longer set. If that comes back after a reboot, a file in /etc/sysctl.d overrides it. Set it: %s' "$item" "$repair" ;;
         edited)
+          if grep -qx "settings-as-program $item" "$work/$host"; then
+            found manifest-unrecorded "$RANK_HOUSEKEEPING" note "$host" 'the manifest of %s was edited by hand, and has the settings of the program. Accept it: %s' "$item" "$(at "$host" "bash /etc/kvorum/record.sh add /etc/kubernetes/manifests/$item.yaml")"
+            continue
+          fi
           found manifest-changed "$RANK_COMPONENT_STATE" problem "$host" 'the manifest of %s differs from what was delivered. Restore it: %s' "$item" "$(restore_manifest "$item")"
           offer_to_accept "/etc/kubernetes/manifests/$item.yaml"
           ;;
