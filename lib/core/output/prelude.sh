@@ -89,6 +89,15 @@ show_path() {
   if [[ -e $1 || ($1 != *[[:cntrl:]]* && $1 =~ $form) ]]; then printf %s "$1"; else printf %s '@hidden@'; fi
 }
 
+# shorten_errors: cuts whole words out of the middle of each long line. Its start says what has failed, and Go puts the cause at its end.
+shorten_errors() {
+  awk 'length($0) > 620 {
+    head = substr($0, 1, 301); tail = substr($0, length($0) - 300)
+    sub(/ [^ ]*$/, "", head); sub(/^[^ ]* /, "", tail)
+    $0 = head " [...] " tail
+  } { print }'
+}
+
 # Requests to the cluster must not use the proxy of a host's login, and kubeadm would copy it into static Pods.
 ignore_login_proxy() {
   export -n {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY

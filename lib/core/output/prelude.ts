@@ -13,6 +13,7 @@ const DEPENDENCIES = {
   print_progress: [],
   runbook_command: [],
   show_path: [],
+  shorten_errors: [],
   is_same_ca: [],
   ignore_login_proxy: [],
   with_login_proxy: [],

@@ -6,14 +6,15 @@ if [ "$readyz" = ok ]; then echo yes && return; fi
 # A recent copy of the manifest means that an interrupted run has already removed the flag.
 if [ -n "$(find /var/lib/kvorum/before-repair -name 'kube-apiserver.yaml-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
 # @refused@
-if [ -n "$flag" ]; then echo yes; else echo "no: its log shows no flag error. Last line: $last"; fi
+# @shorten_errors@
+if [ -n "$flag" ]; then echo yes; else echo "no: its log shows no flag error. Last line: $(shorten_errors <<< "$last")"; fi
 HOST
 }
 
 # Sets `flag` to the flag that the API server rejects, and `last` to its last log line. Two logs are read, because the newest may have no error yet.
 refused() {
   logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
-  last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs" 2> /dev/null | cut -d ' ' -f 4- | cut -c 1-300)
+  last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs" 2> /dev/null | cut -d ' ' -f 4-)
   case $last in
     *'audit policy'*) flag='audit-[a-z-]*' ;;
     *) flag=$(sed -n -e 's/.*unknown flag: --\([a-z0-9-]*\).*/\1/p' -e 's/.*for "--\([a-z0-9-]*\)" flag.*/\1/p' <<< "$last" | tail -n 1) ;;

@@ -1,3 +1,4 @@
+import { prelude } from '../../core/output/prelude';
 import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
@@ -31,7 +32,7 @@ export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookClu
 
 function checkFlagRejected(): Step {
   return {
-    ...BASH.step('flag_refused', { refused }),
+    ...BASH.step('flag_refused', { refused, shorten_errors: prelude('shorten_errors') }),
     id: 'reason',
     title: text('The API server rejects one of its flags'),
     hosts: MASTER,

@@ -4,6 +4,7 @@ import type { SourceObject } from '../../existing/source-object';
 import type { Flag } from '../../kubeadm/configuration/component';
 import { flagsOfPod } from '../../kubeadm/existing/documents';
 import type { Kubectl, RawAnswer } from '../system/kubectl';
+import { shortenError } from '../system/shorten-error';
 import { isMasterNode, isNode, isNotReady } from './nodes';
 
 /** What could be read from the kubelet of a Node. */
@@ -67,7 +68,7 @@ function createReader(kubectl: Pick<Kubectl, 'getRaw'>, path: string): (node: st
     failures++;
     if (answer.reason.includes('(Forbidden)')) return { reason: 'you may not get nodes/proxy' };
     if (answer.reason.includes('(MethodNotAllowed)')) return { reason: "the kubelet's profiling handler is off" };
-    return { reason: answer.reason.slice(0, 200) };
+    return { reason: shortenError(answer.reason) };
   };
 }
 

@@ -8,7 +8,8 @@ if [ -n "$(find /var/lib/kvorum -name 'refused-policy-*' -mmin -60 2> /dev/null)
 logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
 if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so the cause is unknown. Run repair-host to check its manifest" && return; fi
 last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs")
-if grep -q 'loading audit policy file' <<< "$last"; then echo yes; else echo "no: its log shows no audit policy error. Last line: $(tail -n 1 "$(head -n 1 <<< "$logs")" | cut -d ' ' -f 4- | cut -c 1-300)"; fi
+# @shorten_errors@
+if grep -q 'loading audit policy file' <<< "$last"; then echo yes; else echo "no: its log shows no audit policy error. Last line: $(tail -n 1 "$(head -n 1 <<< "$logs")" | cut -d ' ' -f 4- | shorten_errors)"; fi
 HOST
 }
 

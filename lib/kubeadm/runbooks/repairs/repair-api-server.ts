@@ -1,3 +1,4 @@
+import { prelude } from '../../../core/output/prelude';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
@@ -40,7 +41,7 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
 /** Checks that the API server's log blames the policy. Replacing a good policy with a plain one would log less and fix nothing. */
 function checkPolicyRejected(): Step {
   return {
-    ...BASH.step('policy_refused'),
+    ...BASH.step('policy_refused', { shorten_errors: prelude('shorten_errors') }),
     id: 'reason',
     title: text('The audit policy prevents the API server from starting'),
     hosts: ['$master'],
