@@ -77,6 +77,9 @@ async function checkResult(run: ApplyRun): Promise<number> {
   run.log.write(
     `${name} is restored${status === 0 ? '' : ', but has the problems above'}.${run.api.describeKubeconfig()}\n`,
   );
+  run.log.write(
+    'It has the objects of the snapshot. To deliver those that the program has added or changed since, run: kvorum apply\n',
+  );
   if (deployed === undefined) run.log.write(`It is not in ${lockPath}. To record it, run: kvorum apply --adopt\n`);
   const { identity = deployed?.identity } = await run.api.connect();
   if (deployed?.identity !== undefined && identity !== deployed.identity) {

@@ -40,7 +40,10 @@ describeConformance('kvorum restore', restoreNeeds, () => {
 
   test('installs only the masters, asks once, and backs up after the check', async () => {
     await expectRejected(restore('own', 'yes\n'), 'it was not confirmed');
-    expect(await restore()).toMatchObject({ code: 0, out: expect.stringContaining('toy is restored.') });
+    expect(await restore()).toMatchObject({
+      code: 0,
+      out: expect.stringMatching(/toy is restored\.[^]*has added or changed since, run: kvorum apply\n/),
+    });
     expect(toy.ran()).toEqual(WHOLE_RUN);
     expect(toy.read('given-apply')).toMatch(/^--create-cluster m1 m2 m3 toy$/m);
     expect(toy.read('given-restore-cluster')).toBe(`--snapshot ${at('own')} toy\n`);
