@@ -170,6 +170,6 @@ function stepsProblem(steps: readonly Step[]): string | undefined {
   return undefined;
 }
 
-function workOf({ commands, question, fallback, toType, interactive }: Step): string {
-  return JSON.stringify([commands, question, fallback, toType, interactive]);
+function workOf({ commands, question, fallback, diagnosis, toType, interactive }: Step): string {
+  return JSON.stringify([commands, question, fallback, diagnosis, toType, interactive]);
 }

@@ -77,6 +77,13 @@ export interface Step {
    */
   readonly fallback?: string;
   /**
+   * Bash code for the workstation that prints a line about why the step may be taking long. `$1` is its first host. After 45 seconds,
+   * it follows each progress line, even while the commands run.
+   *
+   * @default - the progress line says only what the script is doing
+   */
+  readonly diagnosis?: string;
+  /**
    * The messages that its code prints with `tell`, so that the script has their translations.
    *
    * @default - none

@@ -18,7 +18,13 @@ import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { workersOf } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import { FORGET_POD_SUBNET } from '../runbooks/steps/pod-subnet';
-import { PRINT_JOIN_FAILURE, printDiscovery, START_JOIN, STOP_JOINING } from '../runbooks/join/start-join';
+import {
+  PRINT_JOIN_FAILURE,
+  PRINT_KUBELET_ERROR,
+  printDiscovery,
+  START_JOIN,
+  STOP_JOINING,
+} from '../runbooks/join/start-join';
 import source from './apply.sh';
 import batches from './batches.sh';
 import checks from './checks.sh';
@@ -63,6 +69,7 @@ export function renderApplyScript(
       start_join: indent(START_JOIN),
       set_data_aside: indent(SET_KEPT_DATA_ASIDE),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
+      print_kubelet_error: indent(indent(PRINT_KUBELET_ERROR)),
       print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
     }),
     ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), lockOut, update, runbookSteps],

@@ -9,10 +9,13 @@ install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 
 # join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
-  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false
+  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false error shown_error='' next_error=45
   print_failure() {
     local units
     # @print_join_failure@
+  }
+  print_error() {
+    # @print_kubelet_error@
   }
   # @start_join@
   while [ ! -e /var/lib/kvorum/member ]; do
@@ -23,6 +26,11 @@ join_cluster() {
         printf '%s\n' 'kubeadm has failed, and is tried again until you fix the cause:' "$failure"
         shown=${failure//[0-9]/}
       fi
+    fi
+    # Every kubelet logs errors in its first seconds.
+    if ((SECONDS >= next_error)); then
+      error=$(print_error || true) next_error=$((SECONDS + 30))
+      if [[ -n $error && ${error//[0-9]/} != "$shown_error" ]]; then echo "it is still joining; $error" && shown_error=${error//[0-9]/}; fi
     fi
     # With a long --wait, kubeadm may not fail for an hour.
     if ((SECONDS > 300)) && [ -z "$shown" ] && ! $is_overdue; then

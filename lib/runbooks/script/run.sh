@@ -25,7 +25,9 @@ set_progress() { printf '%s\n' "$1" > "$work/progress"; }
 print_progress() {
   local detail=''
   read -r detail 2> /dev/null < "$work/progress" || true
-  if [ -n "$detail" ]; then tell 'wait  %s (%s s): %s' "$1" "$2" "$detail"; fi
+  if [ -z "$detail" ]; then return; fi
+  tell 'wait  %s (%s s): %s' "$1" "$2" "$detail"
+  if [ "$2" -ge 45 ] && declare -F "${diagnosis-}" > /dev/null; then "${diagnosis[@]}" 2> /dev/null | tr -d '\000-\011\013-\037' | sed 's/^/      /'; fi
 }
 # give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {

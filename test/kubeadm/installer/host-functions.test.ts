@@ -36,7 +36,7 @@ function run(name: string, ...args: readonly string[]) {
   )!;
   const script = [`set -euo pipefail; ${definition}`, `${name} "$@"`].join('\n');
   const inRoot = (text: string) => text.replace(/\/(?:etc|var|run\/flannel)\//g, (path) => `${root()}${path}`);
-  const env = { PATH: `${root()}/bin:${process.env.PATH}` };
+  const env = { PATH: `${root()}/bin:${process.env.PATH}`, BASH_ENV: join(root(), 'fake-clock') };
   return spawnSync('bash', ['--norc', '-c', inRoot(script), name, ...args.map(inRoot)], { env, encoding: 'utf8' });
 }
 
@@ -104,6 +104,15 @@ describe('a join', () => {
     expect(run('join_cluster', '900', 'a kubeconfig')).toMatchObject({ status: 0, stdout: '' });
     expect(calls()).toContain('systemctl enable --quiet --now --no-block kvorum-join.service');
     expect(existsSync(join(root(), 'etc/kvorum/discovery.conf'))).toBe(false);
+  });
+
+  it("shows the kubelet's last error once, while kubeadm is still waiting", () => {
+    stub('systemctl', '');
+    stub('journalctl', `echo 'E1230 10:15:02.123456 812 a.go:35] cannot create certificate signing request'`);
+    put('fake-clock', `unset SECONDS; SECONDS=0; sleep() { SECONDS=$((SECONDS + 20)); }`);
+    expect(run('join_cluster', '130', '').stdout.match(/^it is still.*/gm)).toEqual([
+      'it is still joining; the last error of the kubelet: cannot create certificate signing request',
+    ]);
   });
 
   it('returns 124 when the time is up', () => {

@@ -28,6 +28,7 @@ case "\${words[*]}" in
   'patch node '*unschedulable*) [ -e "$node/cordoned" ] || echo "\${words[3]#--field-manager=}" > "$node/cordoned" ;;
   drain*) touch "$LAB/nodes/\${words[1]}/"{cordoned,drained} && echo "drain \${words[1]}" >> "$LAB/changes" ;;
   uncordon*) rm -f "$LAB/nodes/\${words[1]}/"{cordoned,drained} && echo "uncordon \${words[1]}" >> "$LAB/changes" ;;
+  'auth reconcile -f -') cat > /dev/null ;;
   'delete node '*) rm -r "$node" && echo "delete \${words[2]}" >> "$LAB/changes" ;;
   *) unknown_command "$@" ;;
 esac

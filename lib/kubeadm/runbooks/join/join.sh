@@ -99,3 +99,9 @@ HOST
 # @join_worker@
 HOST
 }
+
+diagnose_join() {
+  on "$1" << 'HOST'
+# @print_kubelet_error@
+HOST
+}

@@ -9,9 +9,17 @@ import type { KubeadmRunbookCluster } from '../cluster';
 import { renderRegistration } from '../node-registration';
 import { INSTALL_AND_JOIN } from '../steps/installer-steps';
 import source from './join.sh';
-import { fileCheck, PRINT_JOIN_FAILURE, printDiscovery, retryPreflightChecks, START_JOIN } from './start-join';
+import {
+  fileCheck,
+  PRINT_JOIN_FAILURE,
+  PRINT_KUBELET_ERROR,
+  printDiscovery,
+  retryPreflightChecks,
+  START_JOIN,
+} from './start-join';
 
 const BASH = new BashFile(source);
+const DIAGNOSIS = BASH.lines('diagnose_join', { print_kubelet_error: PRINT_KUBELET_ERROR });
 
 /** The preflight checks to ignore. Nothing removes an earlier attempt's credentials from a host without a machine config. */
 function leftoversOf({ pki, places }: KubeadmRunbookCluster): readonly string[] {
@@ -70,6 +78,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
       ? { kind: 'start_join', commands: startJoin(cluster) }
       : { kind: 'join_master', commands: BASH.commandsOf('do_join_master', joinValues(cluster)) }),
     question: IS_MASTER,
+    diagnosis: DIAGNOSIS,
     id: stepId('join', machine),
     title: text('The host is a master'),
     hosts: [machine.name],
@@ -103,6 +112,7 @@ export function startWorker(cluster: KubeadmRunbookCluster, machine: Machine): S
 export function joinWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('join_worker', joinValues(cluster)),
+    diagnosis: DIAGNOSIS,
     id: stepId('worker', machine),
     title: text('The host is a worker'),
     hosts: [machine.name],

@@ -1,8 +1,15 @@
 # How a host is told to join. apply.sh and the runbooks both use these lines.
 
 # Runs on a master, and prints a kubeconfig with a new bootstrap token. Discovery by token alone fails in clusters that reject
-# anonymous requests.
+# anonymous requests. It first restores the rights of new kubelets, as an upgrade of kubeadm does: without them a join waits for minutes.
 print_discovery() {
+  print_binding() {
+    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
+      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
+  }
+  {
+    # @bindings@
+  } | kubectl auth reconcile -f - > /dev/null
   token=$(kubeadm token create @token_options@)
   server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
   ca=$(base64 -w 0 @pki@/ca.crt)
@@ -41,4 +48,12 @@ print_join_failure() {
     /Main process exited/ { end = count }
     !/^To see the stack trace|^$/ { sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, ""); line[++count] = $0 }
     END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+}
+
+# Runs on the new host, and prints the kubelet's last error. kubeadm only says that the kubelet has not answered, and only after minutes.
+# Without a certificate all requests fail, so an error about that comes first.
+print_kubelet_error() {
+  journalctl --unit=kubelet --since=-2min --output=cat | awk '
+    /^E[0-9]+ / { sub(/^[^]]*\] /, ""); last = $0; if (/certificate signing request|signed certificate/) request = $0 }
+    END { if (last) print "the last error of the kubelet: " (request ? request : last) }'
 }

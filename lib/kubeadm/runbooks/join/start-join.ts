@@ -1,16 +1,18 @@
 import { BashSource } from '../../../core/output/bash-source';
+import { NODE_BINDINGS } from './node-bindings';
 import source from './start-join.sh';
 
 const BASH = new BashSource(source);
 
 /**
- * Lines for a master that print a kubeconfig with a new bootstrap token.
+ * Lines for a master that restore the rights to join, and print a kubeconfig with a new bootstrap token.
  *
  * @param pki The folder of the cluster's CA.
  * @param tokenOptions Shell words for `kubeadm token create`.
  */
 export function printDiscovery(pki: string, tokenOptions: string): string {
-  return BASH.body('print_discovery', { pki, token_options: tokenOptions });
+  const bindings = NODE_BINDINGS.map((words) => `  print_binding ${words}`).join('\n');
+  return BASH.body('print_discovery', { pki, bindings, token_options: tokenOptions });
 }
 
 /** A line for a host that stops its attempts to join. */
@@ -21,6 +23,9 @@ export const START_JOIN = BASH.body('start_join', { stop_joining: STOP_JOINING }
 
 /** Lines for a joining host that print how its last failed attempt ended. They return without output if none has failed. */
 export const PRINT_JOIN_FAILURE = BASH.body('print_join_failure');
+
+/** Lines for a joining host that print the kubelet's last error, if it has logged one in the last two minutes. */
+export const PRINT_KUBELET_ERROR = BASH.body('print_kubelet_error');
 
 const MASTER_PORTS = [6443, 10257, 10259, 2379, 2380];
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
