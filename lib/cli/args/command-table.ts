@@ -75,7 +75,7 @@ const scriptLanguage = {
 const CURRENT_OUTPUT =
   'It synthesizes first if the output does not match the program and the lock. If that fails, it uses the last output.';
 const RUNBOOK_CODES =
-  "The exit code is the script's: 10 nothing was changed, 20 a step failed or timed out, 30 canceled.";
+  "The exit code is the script's: 4 the finding of `--fixes` remains, 5 it could not be checked, 10 nothing was changed, 20 a step failed or timed out, 30 canceled.";
 
 const kubernetes = {
   type: 'string',

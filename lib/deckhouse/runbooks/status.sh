@@ -47,12 +47,14 @@ renewal() {
   restore_host() {
     local node_files
     node_files=$(at "$host" 'rm -f /var/lib/bashible/configuration_checksum; systemctl restart bashible')
-    case " $masters " in *" $host "*) as_command "$node_files && $(restore_admin)" ;; *) echo "$node_files" ;; esac
+    if [[ " $masters " = *" $host "* && ${stuck_nodes[$host]-} != any ]]; then as_command "$node_files && $(restore_admin)"; else echo "$node_files"; fi
   }
-  restore_admin() { kubectl_command "-n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host"; }
+  restore_admin() {
+    unless_stuck host-network "$(kubectl_command "-n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host")" "$host"
+  }
   restore_manifest() { put_back "$1"; }
   # Deckhouse applies the objects of all modules again when it starts.
-  restore_addon() { kubectl_command "-n d8-system delete pod -l app=deckhouse"; }
+  restore_addon() { unless_stuck host-network "$(kubectl_command "-n d8-system delete pod -l app=deckhouse")" "$masters"; }
   issue_serving_certificate() { tell 'Deckhouse approves its request. See whether one is pending: %s' "$(kubectl_command "get csr")"; }
   prevent_bootstrap() {
     tell 'Deckhouse owns its manifest, so never empty its data directory by hand. Use %s' "$(runbook replace-master "--dead $host" "$(by_hand)")"
@@ -64,7 +66,8 @@ write_manifest_again() {
     local one
     for one in $masters; do
       if [ "${answers[$one api]-}" = ready ]; then
-        as_command "$(at "$host" "find /etc/kubernetes/manifests/ -name $1.yaml -exec mv {} /etc/kubernetes/$1.old \;") && kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host" && return
+        unless_stuck host-network "$(as_command "$(at "$host" "find /etc/kubernetes/manifests/ -name $1.yaml -exec mv {} /etc/kubernetes/$1.old \;") && kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host")" "$host"
+        return
       fi
     done
     at "$host" "cat /etc/kubernetes/manifests/$1.yaml"
@@ -181,7 +184,7 @@ ask_for_keys() {
 }
 check_keys() {
   if [[ -n $admin_master && -z $lock_holder$unfinished ]]; then
-    if [ -n "${answers[$admin_master unlisted-keys]-}" ] && [ "$code" = 0 ]; then
+    if [ -n "${answers[$admin_master unlisted-keys]-}" ] && ! has_problem; then
       found pki-secret-unchecked "$RANK_UNCHECKED" unknown '' 'the Secret d8-pki could not be read, so the keys were not compared with it. Run again: %s' "$status_command"
     fi
     while read -r file digest; do

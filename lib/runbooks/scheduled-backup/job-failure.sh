@@ -16,5 +16,5 @@ job_failure() {
     message="container $container: $message"
   fi
   # restic prints the URL of its repository, which may contain a password.
-  printf '%s\n' "${message//[[:cntrl:]]/ }" | sed -E 's#(://[^/:@ ]*:)[^/@ ]+@#\1[removed]@#g' | cut -c 1-600
+  printf '%s\n' "${message//[[:cntrl:]]/ }" | sed -E 's#(://[^/:@ ]*:)[^/@ ]+@#\1[removed]@#g' | shorten_errors
 }

@@ -1,6 +1,6 @@
 # Each is NAMESPACE/NAME. An empty namespace is that of the kubectl context.
 cron_jobs=(@all@)
-is_new_cluster='' start_timeout=300
+is_new_cluster='' fixes='' start_timeout=300
 if [[ ${KVORUM_WAIT-} =~ ^[1-9][0-9]{0,8}$ ]]; then start_timeout=$KVORUM_WAIT; fi
 while [ $# -gt 0 ]; do
   if [ "$1" = --new-cluster ]; then
@@ -9,6 +9,8 @@ while [ $# -gt 0 ]; do
     start_timeout=$2 && shift
   elif [[ $1 = --cron-job && ${2-} = */[a-z0-9]* ]]; then
     cron_jobs=("$2") && shift
+  elif [[ $1 = --fixes && $# -gt 1 ]]; then
+    fixes=$2 && shift
   elif [[ $1 = --lang && $# -gt 1 ]]; then
     language=$2 && shift
   else
@@ -83,4 +85,5 @@ for cron_job in "${cron_jobs[@]}"; do
   job=${prefix%.}-manual-$RANDOM-$((now / 60))
   in_namespace create job "$job" --from="cronjob/$name" && with_progress "the backup $job" wait_for_job || has_failed=yes
 done
-[ -z "$has_failed" ]
+if [ -n "$has_failed" ]; then exit 1; fi
+verify_repair

@@ -6,6 +6,7 @@ import { ASK_KUBECTL, loadIdentity } from '../script/identity';
 import { languageOf } from '../script/language';
 import { toComment } from '../script/quote';
 import { part } from '../script/script';
+import { VERIFY_REPAIR } from '../script/verify-repair';
 import { extractBashMessages } from '../text';
 import fetchBackup from './fetch-backup.sh';
 import jobFailure from './job-failure.sh';
@@ -68,14 +69,15 @@ export function renderRunScript(cluster: string, all: readonly string[], atCreat
     'Runs each scheduled backup now, waits for it, and shows its message if it fails.',
     'It uses the current context of kubectl, or the command in KVORUM_KUBECTL.',
     '',
-    '  run-scheduled-backup.sh [--start-timeout SECONDS] [--cron-job NS/NAME] [--new-cluster]',
+    '  run-scheduled-backup.sh [--start-timeout SECONDS] [--cron-job NS/NAME] [--new-cluster] [--fixes FINDING]',
     '',
     '  --start-timeout SECONDS  how long a Pod may be blocked, for example by a missing image or Secret (default: KVORUM_WAIT, or 300)',
     '  --cron-job NS/NAME       run only this CronJob, given with its namespace',
     '  --new-cluster            skip backups that are suspended, or cannot run in a new cluster yet',
+    '  --fixes FINDING          end by checking that status.sh no longer has this finding',
     '  --lang ru                print messages in Russian (the default if LANG is Russian)',
     '',
-    'Exit codes: 0 no backup failed, 1 a backup failed, 2 invalid options.',
+    'Exit codes: 0 no backup failed, 1 a backup failed, 2 invalid options, 4 the finding remains, 5 it could not be checked.',
   ];
   const values = {
     ask_kubectl: ASK_KUBECTL,
@@ -86,7 +88,9 @@ export function renderRunScript(cluster: string, all: readonly string[], atCreat
     prelude('runbook_command'),
     KUBECTL,
     loadIdentity(cluster),
+    prelude('shorten_errors'),
     part(jobFailure),
+    VERIFY_REPAIR,
     part(runScheduledBackup, values),
   ]);
 }

@@ -2,7 +2,7 @@
 
 # @give_address@
 mode=run last_step='' changed='' confirmed='' current='the beginning' rollback='there is nothing to roll back'
-again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
+again='' announced='' passed='' powered_off='' skipped='' is_interactive='' fixes=''
 # The hosts whose steps are not run.
 left_out=''
 harmless=@harmless@ in_turn=@in_turn@
@@ -26,6 +26,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
     --lang) value "$@" && language=$2 && shift ;;
+    --fixes) value "$@" && fixes=$2 && shift ;;
     --until) value "$@" && last_step=$2 && shift ;;
     --powered-off) value "$@" && powered_off+=${powered_off:+,}$2 && shift ;;
     --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;

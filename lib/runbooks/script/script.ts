@@ -26,6 +26,7 @@ import run from './run.sh';
 import stepsPart from './steps.sh';
 import transport from './transport.sh';
 import { unusedSpaceWarning } from './unused-space';
+import { VERIFY_REPAIR } from './verify-repair';
 
 /** Everything that a script is made of. */
 export interface ScriptInput {
@@ -115,6 +116,7 @@ export function renderScript(input: ScriptInput): string {
     part(planPart, {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
       warning,
+      verify_repair: VERIFY_REPAIR,
       last: formatMessage(afterwards.en),
       last_if_unchanged:
         ifUnchanged === afterwards
@@ -151,6 +153,7 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
     ...help,
     '  --check      show which steps are done, and change nothing',
     '  --until STEP stop after this step',
+    '  --fixes FINDING  end by checking that status.sh no longer has this finding',
     '  --powered-off MASTER,...  confirm that these masters are off, if the script cannot tell and asks for it',
     '  --accept-host-keys  trust the SSH keys of new hosts. A changed key is never accepted',
     '  --lang ru    print messages in Russian (the default if LANG is Russian)',
@@ -158,7 +161,7 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
     `${operation}.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.`,
     "Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.",
     ...(cluster.hasKubernetes ? ['The local kubectl is used, or the command in KVORUM_KUBECTL.'] : []),
-    'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
+    'Exit codes: 0 done, 4 the finding remains, 5 it could not be checked, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];
   return `#!/usr/bin/env bash\n${toComment(lines.join('\n'))}`;
 }
@@ -197,7 +200,7 @@ function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
 
 /** The functions for a kind of step: its check and its action. */
 function functionsOf(step: Step, { parts }: RunbookCluster): readonly string[] {
-  const { kind, title, question, commands, fallback, toType, interactive } = step;
+  const { kind, title, question, commands, fallback, diagnosis, toType, interactive } = step;
   const body = commands.map(commandLines).join('\n');
   const about = parts.itself === undefined ? 'about "$1"' : 'find_masters\nabout "$1"';
   return [
@@ -205,6 +208,7 @@ function functionsOf(step: Step, { parts }: RunbookCluster): readonly string[] {
     `is_${kind}() {\n${about}\n${question}\n}`,
     ...(body === '' ? [] : [`do_${kind}() {\n${about}\n${body}\n}`]),
     ...(fallback === undefined ? [] : [`fallback_${kind}() {\n${fallback}\n}`]),
+    ...(diagnosis === undefined ? [] : [`diagnose_${kind}() {\n${diagnosis}\n}`]),
     ...(toType === undefined ? [] : [`type_${kind}() {\n${toType}\n}`]),
     ...(interactive === undefined ? [] : [`interact_${kind}() {\n${interactive}\n}`]),
     '',

@@ -4,6 +4,8 @@ folder=$(dirname "$0")
 code=0 lock_holder='' unfinished='' admin_master='' in_quorum=() serving=''
 # The fields of the findings, by the order in which they were found.
 finding_ids=() finding_severities=() finding_hosts=() finding_messages=() finding_actions=() finding_alternatives=()
+# What a finding is about: its hosts, even if only its message names them, and a path or an object.
+finding_places=() finding_subjects=()
 # The indexes of each rank's findings.
 findings_by_rank=()
 first_problem_rank=${#ranks[@]}
@@ -11,11 +13,12 @@ first_problem_rank=${#ranks[@]}
 # found ID RANK SEVERITY HOSTS FORMAT VALUE...: records a finding. Monitoring relies on the ID, so it never changes.
 # SEVERITY is `problem`, `unknown` or `note`. HOSTS is a list such as `a, b`, or empty. If the format ends with a value, that value is the repair.
 found() {
-  local rank=$2 severity=$3 message action
+  local rank=$2 severity=$3 places=$4 message action
+  if [[ -z $places && $5 = '%s '* && " $masters $workers " = *" $6 "* && $6 != *' '* ]]; then places=$6; fi
   message=$(tell "${@:5}")
   if [[ $5 = *%s ]]; then action=${!#}; else action=$message; fi
   findings_by_rank[rank]+=" ${#finding_ids[@]}"
-  finding_ids+=("$1") finding_severities+=("$severity") finding_hosts+=("$4")
+  finding_ids+=("$1") finding_severities+=("$severity") finding_hosts+=("$4") finding_places+=("$places") finding_subjects+=('')
   finding_messages+=("${message//$'\n'/}") finding_actions+=("${action//$'\n'/}") finding_alternatives+=('')
   if [ "$severity" = note ]; then return; fi
   if [[ $severity = unknown || $code = 5 ]]; then code=5; else code=4; fi
@@ -23,8 +26,12 @@ found() {
 }
 # add_alternative TEXT: adds advice to the last finding, for the case that its repair is not wanted.
 add_alternative() { finding_alternatives[-1]=$1; }
+# set_subject TEXT: what the last finding is about, if one host or the cluster can have several with its ID.
+set_subject() { finding_subjects[-1]=$1; }
 # has_problem_before RANK: whether a problem with an earlier rank has been found, which may explain this one.
-has_problem_before() { [ "$first_problem_rank" -lt "$1" ]; }
+# With --verify no check is skipped for that reason, because the finding would seem to be gone.
+has_problem_before() { [ -z "$verified" ] && [ "$first_problem_rank" -lt "$1" ]; }
+has_problem() { has_problem_before "${#ranks[@]}"; }
 # sorted_findings: their indexes, most urgent first.
 sorted_findings() { echo "${findings_by_rank[*]}"; }
 # add_name LIST NAME: a list such as `a, b`, with the name in it once.

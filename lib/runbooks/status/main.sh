@@ -31,9 +31,13 @@ check_identities() {
 }
 
 evaluate_answers() {
+  # The runbook whose repair is verified still holds the lock, but has finished.
+  if [ -n "$verified" ]; then lock_holder=''; fi
+  # @find_stuck_nodes@
   check_runs
   check_clocks
   for host in $masters; do check_master; done
+  # @check_pulls@
   check_speed
   check_connections
   # With two clusters, everything else is a consequence, and advice about it could harm the side that has the data.
@@ -64,13 +68,18 @@ run_checks() {
   # @ask_cluster@
   wait
   evaluate_answers
+  name_findings_in_advice
 }
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 exec < /dev/null
-with_progress "$(tell 'Checking the cluster')" run_checks
-if [ "$format" = json ]; then print_json; else print_text; fi
-if [[ -n $report && -z $is_other_cluster ]]; then with_progress "$(tell 'Collecting the logs')" write_report; fi
+if [ -n "$verified" ]; then
+  verify_repair
+else
+  with_progress "$(tell 'Checking the cluster')" run_checks
+  if [ "$format" = json ]; then print_json; else print_text; fi
+  if [[ -n $report && -z $is_other_cluster ]]; then with_progress "$(tell 'Collecting the logs')" write_report; fi
+fi
 # With an unconditional exit, shellcheck would consider everything that with_progress calls unreachable.
 if [ "$code" != 0 ]; then exit "$code"; fi

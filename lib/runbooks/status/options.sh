@@ -1,10 +1,11 @@
 # --- options
 
-format=text report=''
+format=text report='' verified=''
 while [ $# -gt 0 ]; do
   case $1 in
     --lang) language=${2-} && shift $(($# > 1)) ;;
     --json) format=json ;;
+    --verify) verified=${2:-?} && shift $(($# > 1)) ;;
     --report)
       printf -v report 'status-%s-%(%Y%m%d-%H%M%S)T.tar.gz' @cluster@ -1
       if [[ ${2--} != -* ]]; then report=$2 && shift; fi

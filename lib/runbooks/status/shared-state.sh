@@ -94,8 +94,10 @@ verdicts() {
         return
       elif [ -n "${5-}" ]; then
         found master-setting-differs "$rank" "$severity" "$host" '%s differs from the other masters. If that is not intended, restore the planned manifest: %s' "$3" "$(restore_manifest "$5")"
+        set_subject "$5"
       else
         found master-file-differs "$rank" "$severity" "$host" '%s differs from the other masters, which must all have the same file. Restore it: %s' "$3" "$(restore_host)"
+        set_subject "$3"
       fi
     done
   }

@@ -40,12 +40,15 @@ import clientVerdicts from './verdicts/client.sh';
 import clusterVerdicts from './verdicts/cluster.sh';
 import etcdMembers from './verdicts/etcd-members.sh';
 import etcdViews from './verdicts/etcd-views.sh';
+import firewallVerdicts from './verdicts/firewall.sh';
 import hostVerdicts from './verdicts/host.sh';
 import networkVerdicts from './verdicts/network.sh';
 import networkRules from './verdicts/network-rules.sh';
+import podStarts from './verdicts/pod-starts.sh';
 import quorum from './verdicts/quorum.sh';
 import records from './verdicts/records.sh';
 import storedObjects from './verdicts/stored-objects.sh';
+import verify from './verify.sh';
 
 const SHARED_STATE = new BashFile(sharedState);
 
@@ -59,6 +62,7 @@ export function statusScript(cluster: RunbookCluster): string {
     '',
     '  --json           print the result as JSON, for monitoring. Each finding has a stable id, and its repair',
     '  --report [FILE]  also write an archive of the findings and the logs of all hosts, without secrets',
+    '  --verify FINDING only wait until this finding is gone, for at most 180 s or KVORUM_WAIT. A runbook does that for its --fixes',
     '  --lang ru        print messages in Russian (the default if LANG is Russian)',
     '',
     'A line that begins with ! reports a problem or a note, and ends with what to do about it.',
@@ -112,7 +116,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
     part(options, values),
     part(advice),
     part(terminal),
-    prelude('with_progress'),
+    prelude('with_progress', 'runbook_command'),
     ...(hasKubernetes ? [KUBECTL] : []),
     HOST_MESSAGES,
     part(ranks),
@@ -132,6 +136,8 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
           ...(hasEtcd ? [part(storedObjects)] : []),
           part(clusterVerdicts, { cluster_questions: clusterQuestions(cluster), recent_changes: RECENT_CHANGES }),
           part(networkVerdicts),
+          part(firewallVerdicts),
+          part(podStarts, values),
           SHARED_STATE.lines('verdicts', { pki: certificatesOf(cluster) }),
         ]
       : []),
@@ -141,6 +147,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
     part(textOutput, values),
     part(jsonOutput, values),
     part(report, values),
+    part(verify),
     part(asking, {
       question_functions: questionFunctions(cluster),
       host_questions: hostQuestions(cluster),
@@ -155,6 +162,8 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
         ...(parts.itself === undefined ? [] : [askedOnly(cluster, 'ask')]),
       ].join('\n'),
       ask_cluster: hasKubernetes ? 'ask_cluster' : '',
+      find_stuck_nodes: hasKubernetes ? 'find_stuck_nodes' : '',
+      check_pulls: hasKubernetes ? 'for host in $masters $workers; do check_pulls; done' : '',
       afterwards: hasKubernetes ? kubernetesVerdicts(cluster) : parts.status.afterwards,
     }),
   ];

@@ -5,6 +5,8 @@ export interface StatusFinding {
   readonly id: string;
   readonly severity: 'note' | 'problem' | 'unknown';
   readonly hosts: readonly string[];
+  /** What it is about, such as a path. Null if the ID and the hosts say it all. */
+  readonly subject: string | null;
   readonly message: string;
   readonly repair: { readonly runbooks: readonly string[] };
 }

@@ -194,9 +194,17 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     it.each([
       ['although status reports that edit', '/etc/token', ['m0', 'w1', 'w2']],
       ['unless status reports another file', '/etc/hosts', []],
+      ['or one whose name only begins like it', '/etc/token2', []],
     ])('is overwritten with consent, %s', async (_, path, installed) => {
       const message = `${path} differs from what was delivered`;
-      const finding = { id: 'file-changed', severity: 'problem', hosts: ['w2'], message, repair: { runbooks: [] } };
+      const finding = {
+        id: 'file-changed',
+        severity: 'problem',
+        hosts: ['w2'],
+        subject: path,
+        message,
+        repair: { runbooks: [] },
+      };
       const report = `echo '${JSON.stringify({ findings: [finding] })}'; exit 4`;
       toy.on('status', `grep -q '^install ' '${toy.at('hosts/log')}' || { ${report}; }`);
       toy.write('token', 'second-token');

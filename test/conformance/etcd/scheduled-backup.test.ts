@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
+import { prelude } from '../../../lib/core/output/prelude';
 import { backupQuestions } from '../../../lib/runbooks/status/questions/questions';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
 import { kubectl } from '../../judges/kubernetes/kubectl';
@@ -91,6 +92,7 @@ case "$*" in *' logs '*--container=verify*) echo '${LOG}' ;; esac`;
 own() { ./kubectl "$@"; }
 in_background() { "\${@:3}"; }
 date() { if [ "$1" = +%s ]; then command date -d '${inSeconds} seconds' +%s; else command date "$@"; fi; }
+${prelude('shorten_errors')}
 ${backupQuestions(folder())}`;
     const lines = await must('bash', ['-c', script], { cwd: folder() });
     return new RegExp(`^scheduled-backup ${namespace} etcd-backup (.*)`, 'm').exec(lines)?.[1];

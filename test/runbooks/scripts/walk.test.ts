@@ -11,6 +11,7 @@ import { prove } from '../../../lib/runbooks/model/proof';
 import { initialSituation } from '../../../lib/runbooks/model/situation';
 import { sampleOf } from '../../support/seed';
 import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
+import { withoutFixes } from './status/advised-repairs';
 import { CERTIFICATES, MANIFESTS, StatusHosts } from './status/status-hosts';
 
 /** A fault of a host. One without power may be lost permanently, and `given up` is one without which the others have gone on. */
@@ -133,7 +134,7 @@ async function next(shape: ClusterShape, state: State): Promise<State | 'out' | 
   const world = worldOf(shape, state);
   try {
     const { stdout, stderr } = await world.look();
-    const line = /^! .*/m.exec(stdout)?.[0] ?? 'nothing';
+    const line = /^! .*/m.exec(withoutFixes(stdout))?.[0] ?? 'nothing';
     const wrong = { fault: `${line}${stderr}` };
     if (BY_HAND.test(line)) return 'out';
     const [, runbook = '', host = '', more = ''] =

@@ -232,12 +232,8 @@ export const STATUS: RunbookCatalogue = {
     'узел не может запускать поды, потому что %s отсутствует или повреждён. flannel записывает этот файл при запуске своего пода: %s',
   'it cannot start Pods, because all %s addresses of its subnet are reserved. Release those of Pods that are gone: %s':
     'узел не может запускать поды, потому что все адреса его подсети заняты (%s). Освободите адреса удалённых подов: %s',
-  'it cannot start Pods, because the bridge cni0 has %s, which is not in its subnet. %s':
-    'узел не может запускать поды, потому что адрес моста cni0 (%s) не входит в его подсеть. %s',
   'it cannot start Pods, because the program %s is missing or damaged. Install it again: %s':
     'узел не может запускать поды, потому что программа %s отсутствует или повреждена. Установите её заново: %s',
-  'it cannot start the Pod %s: %s. If other Pods do not start there either, restart its network Pods: %s. If that does not help: %s':
-    'узел не может запустить под %s: %s. Если другие поды там тоже не запускаются, перезапустите его сетевые поды: %s. Если это не поможет: %s',
   'it has the address %s, which belongs to the masters. Remove it: %s':
     'на узле есть адрес %s, который принадлежит master-узлам. Удалите его: %s',
   'its API server cannot read stored objects: %s. Fix the other problems first, then check again: %s':

@@ -80,6 +80,24 @@ find_stale_bridge() {
   fi
 }
 
+# The bridge cni0 has no stale address
+is_clean_bridge() {
+  on "$1" << 'HOST'
+# @flannel_subnet@
+# @list_stale_addresses@
+stale=$(if [ -n "$(assigned=yes flannel_subnet)" ]; then list_stale_addresses; fi)
+if [ -z "$stale" ]; then echo yes; else echo "no: it has ${stale//$'\n'/ }"; fi
+HOST
+}
+do_clean_bridge() {
+  on "$1" << 'HOST'
+# @list_stale_addresses@
+for stale in $(list_stale_addresses); do ip address del "$stale" dev cni0 || true; done
+# The kernel also removes the later addresses of the same subnet.
+ip address replace "$(sed -n 's/^FLANNEL_SUBNET=//p' /run/flannel/subnet.env)" dev cni0
+HOST
+}
+
 # Sets stranded to the node's Pods whose address is outside its subnet, as NAMESPACE/NAME. Only Pods with a controller count.
 find_stranded() {
   stranded=''
@@ -146,6 +164,9 @@ HOST
   on "$1" << 'HOST'
 # @find_stale_bridge@
 find_stale_bridge
+if journalctl --unit=kubelet --since=-1min --output=cat | grep 'CreatePodSandbox for pod failed' | grep -vE 'network (for|sandbox)' | tail -n 1 | grep . >&2; then
+  echo 'the host cannot start Pods, so its network Pods would not come back. Fix the error above first' >&2 && exit 1
+fi
 # The next Pod creates the bridge again, so it must not find the old subnet.
 if [ -n "$stale" ]; then rm -f /run/flannel/subnet.env && ip link delete cni0; fi
 HOST

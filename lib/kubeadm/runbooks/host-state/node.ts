@@ -1,4 +1,5 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import { LIST_STALE_ADDRESSES } from '../../../runbooks/status/questions/questions';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
@@ -82,6 +83,7 @@ export function restoreNode(marks: PlannedMarks, removesJoinMarks: boolean): rea
     find_agents: BASH.definition('find_agents'),
     flannel_subnet: BASH.definition('flannel_subnet'),
     find_stranded: BASH.definition('find_stranded'),
+    list_stale_addresses: LIST_STALE_ADDRESSES,
     find_stale_bridge: BASH.definition('find_stale_bridge'),
   };
   const common = onNode('$node');
@@ -94,6 +96,15 @@ export function restoreNode(marks: PlannedMarks, removesJoinMarks: boolean): rea
       expect: text('`kubectl get nodes` lists it.'),
     },
     markNode(marks, '$node', removesJoinMarks),
+    {
+      ...BASH.step('clean_bridge', values),
+      ...common,
+      id: 'bridge',
+      title: text('The bridge cni0 has no stale address'),
+      expect: text(
+        'Its first address is FLANNEL_SUBNET of /run/flannel/subnet.env. Without flannel, there is nothing to do.',
+      ),
+    },
     {
       ...BASH.step('reset_network', values),
       ...common,

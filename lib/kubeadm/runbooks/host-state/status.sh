@@ -1,13 +1,20 @@
 # What status.sh asks and concludes about the files, services and Node of a host.
 
 ask() {
+  # A new kubelet writes its kubelet.conf before it has the certificate that the file names.
+  is_joining() {
+    [[ ! -e /var/lib/kvorum/member && ! -e /var/lib/kubelet/pki/kubelet-client-current.pem ]] &&
+      [[ -e /etc/kubernetes/bootstrap-kubelet.conf || -e /etc/systemd/system/kvorum-join.service ]]
+  }
   # compare_with_record CREDENTIAL...
   compare_with_record() {
 # @compare_host@
 # @credentials@
 # @works@
     if can_verify ca; then find_missing_name | sed 's/.*/missing-name &/'; fi
-    if [ -e /etc/kubernetes/kubelet.conf ] || [ -e /var/lib/kvorum/member ]; then
+    if is_joining; then
+      echo 'joining yes'
+    elif [ -e /etc/kubernetes/kubelet.conf ] || [ -e /var/lib/kvorum/member ]; then
       echo 'joined yes'
       if has_record; then echo 'record yes'; elif [ -e "$record/before" ]; then echo 'record changing'; else echo 'record none'; fi
       damaged_credentials "$@" | sed -e "s#.*\.crt\$#differs damaged $pki/&#" -e 's#.*\.conf$#differs damaged /etc/kubernetes/&#'

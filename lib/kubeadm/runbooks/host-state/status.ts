@@ -1,4 +1,6 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import { NODE_BINDINGS } from '../join/node-bindings';
+import nodeRights from '../status/node-rights.sh';
 import type { CredentialsInput } from './compare';
 import { checkCredentials, COMPARE_HOST, WORKS } from './compare';
 import type { PlannedMarks } from './node';
@@ -6,6 +8,7 @@ import { missingMarks } from './node';
 import source from './status.sh';
 
 const BASH = new BashFile(source);
+const CHECK_NODE_RIGHTS = new BashFile(nodeRights).lines('verdict', { node_bindings: NODE_BINDINGS.join('\n') });
 
 /** What the comparison of hosts needs to know. */
 export interface HostStatusInput extends CredentialsInput {
@@ -31,6 +34,6 @@ export function hostStatus(input: HostStatusInput): HostStatus {
     masterQuestions: BASH.lines('master_credentials'),
     workerQuestions: BASH.lines('ask', functions),
     verdict: `check_delivered ${hasInstaller ? 'installer' : 'machine-config'}`,
-    afterwards: BASH.lines('check_marks', { missing_marks: missingMarks(marks) }),
+    afterwards: `${BASH.lines('check_marks', { missing_marks: missingMarks(marks) })}\n${CHECK_NODE_RIGHTS}`,
   };
 }

@@ -25,11 +25,13 @@ planned_objects() {
   awk -v RS='(^|\n)---\n' -v folder="$new" '/[^ \n]/ { print "---\n" $0 > (folder (/(^|\n)kind: "?ConfigMap/ ? "/settings" : "/objects")) }' "$new/all"
   # put_back FILE: saves the objects of the file as the cluster has them, replaces them, and restarts the Pods.
   put_back() {
+    # status.sh does not list the changes of this manager as possible causes.
+    local manager=--field-manager=kvorum-repair
     mkdir -p /var/lib/kvorum/before-repair
     kubectl get --ignore-not-found -f "$1" -o yaml > "/var/lib/kvorum/before-repair/$addon-${1##*/}-$(date +%s).yaml"
     # Objects that exist fail here, and are replaced next. One whose immutable field was changed has to be deleted for that.
-    kubectl create -f "$new/all" 2> /dev/null || true
-    kubectl replace -f "$1" || kubectl replace --force -f <(awk -v RS='(^|\n)---\n' '/(^|\n)kind: "?(Service|Deployment|DaemonSet|(Cluster)?RoleBinding)"?\n/ { print "---\n" $0 }' "$1")
+    kubectl create "$manager" -f "$new/all" 2> /dev/null || true
+    kubectl replace "$manager" -f "$1" || kubectl replace "$manager" --force -f <(awk -v RS='(^|\n)---\n' '/(^|\n)kind: "?(Service|Deployment|DaemonSet|(Cluster)?RoleBinding)"?\n/ { print "---\n" $0 }' "$1")
     kubectl get -f "$new/objects" -o 'jsonpath={range .items[*]}{.kind}/{.metadata.name} {.metadata.namespace}{"\n"}{end}' | grep -E '^(Deployment|DaemonSet)/' > "$new/workloads"
     while read -r workload namespace; do kubectl -n "$namespace" rollout restart "$workload"; done < "$new/workloads"
   }

@@ -50,7 +50,7 @@ check_missing() {
     if [ -n "${answers[$name joined]-}" ]; then
       found node-deleted "$RANK_NODE" problem '' '%s has joined, but its Node is gone. Register it again, with its labels and taints: %s' "$name" "$(runbook repair-host "--node $name" "$(by_hand)")"
     else
-      found node-not-registered "$RANK_NODE" problem "$name" 'it is not registered as a node. %s' "$(@joins@)"
+      found node-not-registered "$RANK_NODE" problem "$name" 'it is not registered as a node%s. %s' "$(host=$name error_suffix kubelet)" "$(@joins@)"
     fi
   done
 }

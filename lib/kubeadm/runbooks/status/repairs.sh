@@ -6,7 +6,7 @@ questions() {
     END { if (NR && !is_off["dns:"]) print "has-coredns yes"; if (NR && !is_off["proxy:"]) print "has-kube-proxy yes" }' /var/lib/kvorum/delivered/ClusterConfiguration.yaml
 }
 
-# Nothing fails without these objects until a node joins, is upgraded, or renews its certificate.
+# Nothing fails without these objects until a node joins or is upgraded.
 check_kubeadm_objects() {
   if [ -n "$admin_master" ] && [ "${answers[$admin_master listed-system]-}" = ok ]; then
     create='kubectl --kubeconfig=/etc/kubernetes/admin.conf -n kube-system create configmap'
@@ -18,18 +18,15 @@ check_kubeadm_objects() {
       found kubeadm-config-map-missing "$RANK_LATENT" problem '' 'the ConfigMap %s is missing, so no node can join or be upgraded. Create it again, from the copy on a master or from a backup: %s' kubelet-config \
         "$(at "$admin_master" "$create kubelet-config --from-file=kubelet=/var/lib/kubelet/config.yaml")"
     fi
-    if grep -q '^denied rotation ' "$work/$admin_master"; then
-      found kubelet-rotation-denied "$RANK_LATENT" problem '' 'kubelets cannot renew their certificates, because their requests are no longer approved. Allow it again: %s' \
-        "$(kubectl_command "create clusterrolebinding kubeadm:node-certificate-rotation --clusterrole=system:certificates.k8s.io:certificatesigningrequests:selfnodeclient --group=system:nodes")"
-    fi
   fi
 }
 
 repairs() {
   restore_host() { repair 'journalctl -u kubelet -n 20'; }
-  restore_manifest() { repair "cat /etc/kubernetes/manifests/$1.yaml" "--manifest $1"; }
+  restore_manifest() { unless_stuck host-network "$(repair "cat /etc/kubernetes/manifests/$1.yaml" "--manifest $1")" "$host"; }
   restore_admin() { runbook restore-admin-access '' "$(by_hand)"; }
-  restore_addon() {
+  restore_addon() { unless_addon_stuck "$1" "$(addon_runbook "$@")"; }
+  addon_runbook() {
     local one
     if [[ $1 = coredns || $1 = kube-proxy ]]; then runbook restore-addon "--addon $1 --master $admin_master" "$2" && return; fi
     for one in $admin_master $masters; do
@@ -47,7 +44,7 @@ repairs() {
 
   # check_delivered SETUP: reports each difference from the host's delivery record, with its repair. SETUP is `installer` or `machine-config`.
   check_delivered() {
-    local what item repair is_master='' rank=$RANK_MASTER_FILES
+    local what item subject count repair is_master='' rank=$RANK_MASTER_FILES
     repair=$(repair 'journalctl -b -p warning -n 40')
     # A worker's problem does not cause one of the control plane.
     case " $masters " in *" $host "*) is_master=yes ;; *) rank=$RANK_NODE_PREREQUISITES ;; esac
@@ -56,6 +53,7 @@ repairs() {
       changing) found host-change-unfinished "$RANK_HOUSEKEEPING" note "$host" 'its files were not compared, because a change is in progress or was interrupted. If no runbook and no apply.sh is running: %s' "$(at "$host" 'bash /etc/kvorum/record.sh end')" ;;
     esac
     while read -r what item; do
+      count=${#finding_ids[@]}
       case $what in
         missing) found file-missing "$rank" problem "$host" '%s was delivered, but is missing. Restore it: %s' "$item" "$repair" ;;
         changed)
@@ -101,6 +99,9 @@ repairs() {
           fi
           ;;
       esac
+      # shellcheck disable=SC2162 # the backslashes are those of escape_path
+      read subject <<< "$item"
+      if [ "${#finding_ids[@]}" != "$count" ]; then set_subject "$subject"; fi
       # A member that is stopped by such a problem still has its data, so the master must not be replaced.
       if [ "${answers[$host etcd]-}" = silent ] && [[ $item = */etcd/* || $item =~ ^(etcd|containerd|crio|kubelet)$ ]] && [[ $what != edited && $what != disabled ]]; then
         state["$host"]=repairable

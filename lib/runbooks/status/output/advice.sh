@@ -1,20 +1,42 @@
 # --- advice
 
-# Advice is built in subshells, which can only return a string. Two control characters carry its structure to the output:
-# a command is between two COMMAND_TAGs, and the path of a runbook follows its name between two RUNBOOK_TAGs.
-COMMAND_TAG=$'\036' RUNBOOK_TAG=$'\037'
+# Advice is built in subshells, which can only return a string. Control characters carry its structure to the output: a command is
+# between two COMMAND_TAGs, the path of a runbook follows its name between two RUNBOOK_TAGs, and FIXES_TAG becomes its option --fixes.
+COMMAND_TAG=$'\036' RUNBOOK_TAG=$'\037' FIXES_TAG=$'\035'
 own_kubectl=${KVORUM_KUBECTL:-kubectl}
 
 # as_command TEXT: marks it as one command, which is never wrapped. It may be made of other commands.
 as_command() { echo "$COMMAND_TAG${1//$COMMAND_TAG/}$COMMAND_TAG"; }
 # kubectl_command ARGUMENTS
 kubectl_command() { as_command "$own_kubectl $1"; }
-# tagged_runbook NAME [ARGUMENTS]: its command. Only the output decides how it is started, because JSON always has the path.
-tagged_runbook() { as_command "$RUNBOOK_TAG$1$RUNBOOK_TAG./$1.sh${2:+ $2}"; }
-status_command=$(tagged_runbook status)
+# plain_runbook NAME [ARGUMENTS]: the command of a script that is not a repair. Only the output decides how it is started, because JSON
+# always has the path.
+plain_runbook() { as_command "$RUNBOOK_TAG$1$RUNBOOK_TAG./$1.sh${2:+ $2}"; }
+# tagged_runbook NAME [ARGUMENTS]: the command of a repair, which ends by checking that the finding is gone.
+tagged_runbook() { as_command "$(plain_runbook "$@")$FIXES_TAG"; }
+status_command=$(plain_runbook status)
 # runbook NAME ARGUMENTS OTHERWISE: the command of a runbook, or other advice if the cluster does not have it.
 runbook() {
-  if [ -e "$folder/$1.sh" ]; then tagged_runbook "$1" "$2"; else echo "$3"; fi
+  local restarted=''
+  if [ ! -e "$folder/$1.sh" ]; then echo "$3" && return; fi
+  case $1 in
+    renew-certificates | reconfigure-control-plane | change-etcd-servers) restarted=$masters ;;
+    upgrade-kubernetes) restarted="$masters $workers" ;;
+  esac
+  unless_stuck host-network "$(tagged_runbook "$1" "$2")" "$restarted"
+}
+# The nodes that cannot start Pods: `any`, or only those that need the `pod-network`.
+declare -A stuck_nodes=()
+# unless_stuck NETWORK ADVICE NODES: withholds advice that deletes Pods on these nodes, if one could not start them again.
+# NETWORK is the one that the Pods use: `host-network` or `pod-network`.
+unless_stuck() {
+  local node
+  for node in $3; do
+    if [[ ${stuck_nodes[$node]-} != any && ${stuck_nodes[$node]-} != "$1" ]]; then continue; fi
+    tell 'not yet, because that deletes running Pods, and %s could not start them again. Repair that node first, then check again: %s' "$node" "$status_command"
+    return
+  done
+  echo "$2"
 }
 # at HOST COMMAND [QUOTE]: the ssh command with which the operator runs it there. With double quotes, $(...) is expanded locally.
 at() {

@@ -30,7 +30,7 @@ print_json() {
 }
 # Programs act on the hosts and the repair of a finding, so hosts share one only if its commands are the same, too.
 print_json_findings() {
-  local i message action expanded runbooks distinct=() separator=''
+  local i message subject action expanded runbooks distinct=() separator=''
   declare -A hosts=()
   for i in $(sorted_findings); do
     message=${finding_messages[i]}
@@ -39,12 +39,14 @@ print_json_findings() {
   done
   for i in "${distinct[@]}"; do
     message=${finding_messages[i]}
+    subject=null
+    if [ -n "${finding_subjects[i]}" ]; then subject=$(json_string "${finding_subjects[i]}"); fi
     expand_runbooks "${finding_actions[i]}"
     action=$expanded
     expand_runbooks "$message${finding_alternatives[i]:+. ${finding_alternatives[i]}}"
-    printf '%s\n    { "id": "%s", "severity": "%s", "hosts": %s, "message": %s, "repair": { "runbooks": %s, "action": %s } }' \
-      "$separator" "${finding_ids[i]}" "${finding_severities[i]}" "$(json_names "${hosts[$message]}")" "$(json_string "$expanded")" \
-      "$(json_names "$runbooks")" "$(json_string "$action")"
+    printf '%s\n    { "id": "%s", "severity": "%s", "hosts": %s, "subject": %s, "message": %s, "repair": { "runbooks": %s, "action": %s } }' \
+      "$separator" "${finding_ids[i]}" "${finding_severities[i]}" "$(json_names "${hosts[$message]}")" "$subject" \
+      "$(json_string "$expanded")" "$(json_names "$runbooks")" "$(json_string "$action")"
     separator=,
   done
 }

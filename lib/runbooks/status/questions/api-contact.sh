@@ -28,7 +28,7 @@ read_failing_requests() {
         line = last[key]
         sub(/^.*\.go:[0-9]+\] /, "", line)
         gsub(/\\/, "", line)
-        print key, substr(line, 1, 400)
+        print key, line
       }
     }'
 }

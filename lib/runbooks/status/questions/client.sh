@@ -45,7 +45,7 @@ clients() {
         error=${body//$'\n'/ } && error=${error:-HTTP $code}
       fi
       error=${error/Operation timed out/timeout} && error=${error/Connection timed out/timeout}
-      printf '%s %.400s\n' "$key" "${error:-ok}"
+      if [ -n "$error" ]; then shorten_errors <<< "$key $error"; else echo "$key ok"; fi
       error=''
     done < <(curl "${batch[@]:1}" "$@" 2>&1)
   }
@@ -108,7 +108,7 @@ clients() {
 # A component whose own requests fail keeps running, and stays healthy.
 failing_requests() {
   check_api_contact() {
-    read_failing_requests
+    read_failing_requests | shorten_errors
     find_proxy_failure | sed 's/.*/cannot-watch-kube-proxy &/'
   }
   in_background check_api_contact

@@ -10,8 +10,7 @@ requests() {
     error=${error#error: }
     error=${error#Error from server*: }
     error=${error#error when creating \"STDIN\": }
-    error=${error:0:400}
-    echo "$1 ${error:-failed}"
+    shorten_errors <<< "$1 ${error:-failed}"
   }
   server=https://$address:6443
   own() { kubectl --server="$server" --request-timeout=8s "$@"; }
@@ -118,16 +117,17 @@ OBJECTS
 
 # Whether the Pods of DNS and the network could be replaced, and whether they and the controllers have their rights. Both fail silently until a restart.
 system_pods() {
-  # may OWNER USER VERB RESOURCE[.GROUP][/SUBRESOURCE] [GROUP]: prints the review. The owner is what has to be restored.
+  # may OWNER USER VERB RESOURCE[.GROUP][/SUBRESOURCE] [USER_GROUPS]: prints the review. The owner is what has to be restored.
   may() {
-    local resource=${4%%[./]*} group='' subresource=''
+    local resource=${4%%[./]*} group='' subresource='' groups=${5:-system:serviceaccounts}
     if [[ $4 =~ \.([^/]*) ]]; then group=${BASH_REMATCH[1]}; fi
     if [[ $4 = */* ]]; then subresource=${4#*/}; fi
     printf '{"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": {"uid": "%s", "user": "%s", "groups": ["system:authenticated", "%s"],
-      "resourceAttributes": {"verb": "%s", "group": "%s", "resource": "%s", "subresource": "%s"}}}\n' "$1" "$2" "${5:-system:serviceaccounts}" "$3" "$group" "$resource" "$subresource"
+      "resourceAttributes": {"verb": "%s", "group": "%s", "resource": "%s", "subresource": "%s"}}}\n' "$1" "$2" "${groups// /\", \"}" "$3" "$group" "$resource" "$subresource"
   }
   list_reviews() {
     local account=system:serviceaccount:kube-system app namespace name user
+    local joining='system:bootstrappers system:bootstrappers:kubeadm:default-node-token'
     may built-in system:kube-scheduler create pods/binding
     may built-in system:kube-controller-manager create serviceaccounts/token
     may built-in "$account:deployment-controller" create replicasets.apps
@@ -138,6 +138,8 @@ system_pods() {
     may built-in "$account:generic-garbage-collector" delete pods
     may built-in "$account:certificate-controller" update certificatesigningrequests.certificates.k8s.io/status
     may rotation "system:node:$host" create certificatesigningrequests.certificates.k8s.io/selfnodeclient system:nodes
+    may bootstrap system:bootstrap:kvorum create certificatesigningrequests.certificates.k8s.io "$joining"
+    may approval system:bootstrap:kvorum create certificatesigningrequests.certificates.k8s.io/nodeclient "$joining"
     while IFS='|' read -r app namespace name user _; do
       user=system:serviceaccount:$namespace:${user:-default}
       case $app in
@@ -166,8 +168,8 @@ system_pods() {
   }
 }
 
-# Most outages follow a change. These are the newest writes to objects that affect the whole cluster, except those of the cluster's own programs.
-# Runbooks write kubeadm-config, which no running component reads.
+# Most outages follow a change. These are the newest writes to objects that affect the whole cluster, except those of the cluster's own programs
+# and of repairs. Runbooks write kubeadm-config, which no running component reads. The namespace of an app affects only that app.
 recent_changes() {
   # shellcheck disable=SC2016 # the variables are the template's
   template='{{range .items}}{{$object := .}}{{range .metadata.managedFields}}{{if not .subresource}}{{.time}} {{urlquery .manager}} {{$object.kind}} {{urlquery $object.metadata.name}} {{with $object.metadata.namespace}}{{.}}{{end}}{{"\n"}}{{end}}{{end}}{{end}}'
@@ -176,8 +178,8 @@ recent_changes() {
   {
     own get "$kinds,configmaps,daemonsets,deployments" -n kube-system --show-managed-fields -o "go-template=$template"
     own get configmaps,daemonsets -n kube-flannel --show-managed-fields -o "go-template=$template"
-  } | awk -v since="$(date -u -d '1 day ago' +%FT%TZ)" '$1 > since && $2 !~ /^(kube-|kubectl-rollout|kubeadm|kubelet|flannel|api-priority|clusterrole-aggr|deckhouse|bashible)/' |
-    sort -r | awk '$4 != "kubeadm-config" && !seen[$3, $4]++ && ++count <= 3' | while read -r time manager kind name namespace; do
+  } | awk -v since="$(date -u -d '1 day ago' +%FT%TZ)" '$1 > since && $2 !~ /^(kube-|kubectl-rollout|kubeadm|kubelet|flannel|api-priority|clusterrole-aggr|deckhouse|bashible|kvorum-(repair|drain))/' |
+    sort -r | awk '$4 != "kubeadm-config" && ($3 != "Namespace" || $4 ~ /^(kube-|d8-|default$)/) && !seen[$3, $4]++ && ++count <= 3' | while read -r time manager kind name namespace; do
     echo "recent-change $((($(date +%s) - $(date -d "$time" +%s)) / 60)) $manager ${kind,,}/${name//%3A/:} $namespace"
   done
 }

@@ -398,7 +398,7 @@ programs() {
     (grep -E "$errors" <<< "$lines" || grep -v -E '"level":"(info|debug)"|level=info|(^| )I[0-9]{4} ' <<< "${lines##*$'\n'}") | tail -n 1 |
       sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
         -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
-        -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
+        -e 's/[:. ]+$//' | shorten_errors
   }
   # failing_units UNIT...: the masked, stopped and crashing ones. The process list is not enough: a crashing unit is in it at times.
   failing_units() {
@@ -420,6 +420,32 @@ programs() {
   # seconds_since_start PROGRAM: since the host booted or the manifest changed, whichever was later.
   seconds_since_start() {
     { ps -o etimes= -p 1; echo $(($(date +%s) - $(manifest_changed "$1"))); } | sort -n | head -n 1
+  }
+  # The errors of the last minute: about the API, about Pods without a sandbox, and about images that the cluster itself needs.
+  read_kubelet_errors() {
+    journalctl --unit=kubelet --since=-1min --output=cat | awk '
+      function error_of(line) { sub(/^.* err="(rpc error: [^=]*=[^=]*= )?/, "", line); sub(/" (pod|logger)=.*|failed to patch status .* for node [^:]*: /, "", line); gsub(/[\\"]/, "", line); return line }
+      # The image, the server that was asked for it, which may be a mirror, and the cause. Empty for any other error.
+      function pull_of(error, image, registry) {
+        if (!match(error, /((pull|pulling|unpack) image |docker:\/\/)[A-Za-z0-9._\/:@-]*[A-Za-z0-9]/)) return ""
+        image = substr(error, RSTART, RLENGTH); sub(/.*( |\/\/)/, "", image)
+        registry = match(error, /https?:\/\/[^\/ ]+/) ? substr(error, RSTART, RLENGTH) : image ~ /^[^\/]*[.:][^\/]*\// ? image : "docker.io"
+        sub(/^https?:\/\//, "", registry); sub(/\/.*/, "", registry)
+        sub(/^.*(image|reference) [^ ]+: /, "", error)
+        return image " " registry " " error
+      }
+      { pod = match($0, / pod="[^"]*/) ? substr($0, RSTART + 6, RLENGTH - 6) : "" }
+      /rror updating node status|nable to register node|ailed to (ensure|update) lease/ { error = error_of($0) }
+      /cannot create certificate signing request/ { request = error_of($0) }
+      /CreatePodSandbox for pod failed/ && pod {
+        if (pull_of(error_of($0))) { pull = "sandbox " pod " " pull_of(error_of($0)); failures[pod]++ }
+        if (failures[pod]++) sandbox = pod " " error_of($0)
+      }
+      /ErrImagePull|ImagePullBackOff/ && pod ~ /^kube-(system|flannel)\/(etcd|kube-(apiserver|controller-manager|scheduler|proxy|flannel)|coredns|flannel)-/ && pull !~ /^sandbox/ {
+        if (pull_of(error_of($0)) && (/ErrImagePull/ || !pull)) pull = "container " pod " " pull_of(error_of($0))
+      }
+      # Without a certificate, all other requests fail too.
+      END { print "last-error-kubelet", (request ? request : error); if (sandbox) print "no-sandbox", sandbox; if (pull) print "failed-pull", pull }'
   }
   # look_for PROGRAM...
   look_for() {
@@ -445,11 +471,7 @@ programs() {
     done
     # A kubelet that runs may still be unable to reach the API.
     if [[ " $* " = *' kubelet '* && $unhealthy != *kubelet* ]]; then
-      journalctl --unit=kubelet --since=-1min --output=cat | awk '
-        function error_of(line) { sub(/^.* err="(rpc error: [^=]*=[^=]*= )?/, "", line); sub(/" pod=.*|failed to patch status .* for node [^:]*: /, "", line); gsub(/[\\"]/, "", line); return substr(line, 1, 300) }
-        /rror updating node status|nable to register node|ailed to (ensure|update) lease/ { error = error_of($0) }
-        /CreatePodSandbox for pod failed/ && match($0, / pod="[^"]*/) { pod = substr($0, RSTART + 6, RLENGTH - 6); if (failures[pod]++) sandbox = pod " " error_of($0) }
-        END { print "last-error-kubelet", error; if (sandbox) print "no-sandbox", sandbox }'
+      read_kubelet_errors | shorten_errors
       show_age kubelet
     fi
     for program in $unhealthy; do

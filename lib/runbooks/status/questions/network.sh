@@ -63,7 +63,7 @@ services() {
       # shellcheck disable=SC2016 # the variable is for the inner shell
       if domain=${domain-} nsenter --net="$pod" bash -c "$(declare -f resolve)"'
         passes() { for _ in 1 2 3; do resolve "$0" & done | awk "!/^ok/ { exit 1 }"; }
-        passes || passes' "$dns_address"; then return; fi
+        passes || passes' "$dns_address"; then echo 'pod-dns-works yes' && return; fi
       tried=$((tried + 1))
     done
     if [ "$tried" != 0 ]; then echo 'pod-dns fails'; fi
@@ -90,7 +90,7 @@ new_pods() {
     if [[ $(PATH=$path:$PATH runc --version) != *version* ]]; then lacks runc; fi
   }
   check_flannel() {
-    local config first='' own='' plugin folder subnet leases
+    local config first='' own='' plugin folder leases
     for config in /etc/cni/net.d/*; do
       case $config in *.conf | *.conflist | *.json) : "${first:=$config}" ;; *) continue ;; esac
       if [[ -z $own && $(< "$config") =~ \"type\":\ *\"flannel\" ]]; then own=$config; fi
@@ -107,10 +107,17 @@ new_pods() {
     done
     if [[ ! $(< /run/flannel/subnet.env) =~ FLANNEL_(IPV6_)?SUBNET=([^/]*)/([0-9]+) ]]; then echo 'flannel-lacks /run/flannel/subnet.env' && return; fi
     if [ -n "${BASH_REMATCH[1]}" ]; then return; fi
-    subnet=${BASH_REMATCH[2]} leases=(/var/lib/cni/networks/*/[0-9]*.*)
+    leases=(/var/lib/cni/networks/*/[0-9]*.*)
     if [ "${#leases[@]}" -ge $((2 ** (32 - BASH_REMATCH[3]) - 3)) ] && [ -d /run/containerd/io.containerd.runtime.v2.task/k8s.io ]; then echo "no-pod-addresses ${#leases[@]}"; fi
-    if [[ $(ip -4 -o address show dev cni0) =~ inet\ ([0-9.]+) && ${BASH_REMATCH[1]} != "$subnet" ]]; then echo "stale-bridge ${BASH_REMATCH[1]}"; fi
+    list_stale_addresses | sed -n '1s/^/stale-bridge /p'
   }
   in_background check_runtime
   in_background check_flannel
+}
+
+# list_stale_addresses: the addresses that cni0 has in front of the one from flannel. With any of them, the bridge plugin starts no Pod.
+list_stale_addresses() {
+  local own
+  own=$(sed -n 's/^FLANNEL_SUBNET=//p' /run/flannel/subnet.env 2> /dev/null) || return 0
+  { ip -4 -o address show dev cni0 2> /dev/null || true; } | awk -v own="${own%/*}/" 'own == "/" || index($4, own) == 1 { is_done = 1 } !is_done { print $4 }'
 }

@@ -1,4 +1,5 @@
 /** The code that `status.sh` runs on hosts. Each line that it prints is a key and its value. */
+import { prelude } from '../../../core/output/prelude';
 import { BashFile } from '../../bash-file';
 import type { RunbookCluster } from '../../cluster';
 import { certificatesOf } from '../../cluster';
@@ -10,6 +11,7 @@ import { FIND_PROXY_FAILURE, READ_FAILING_REQUESTS } from './api-contact';
 import backupSource from './backup.sh';
 import clientQuestions from './client.sh';
 import clusterSource from './cluster.sh';
+import firewallSource from './firewall.sh';
 import hostSource from './host.sh';
 import networkQuestions from './network.sh';
 import sharedState from '../shared-state.sh';
@@ -18,6 +20,7 @@ const HOST = new BashFile(hostSource);
 const BACKUPS = new BashFile(backupSource);
 const CLIENT = new BashFile(clientQuestions);
 const CLUSTER = new BashFile(clusterSource);
+const FIREWALL = new BashFile(firewallSource);
 const NETWORK = new BashFile(networkQuestions);
 const SHARED_STATE = new BashFile(sharedState);
 
@@ -29,6 +32,14 @@ const KUBERNETES_PORTS = [6443, 10250];
 /** Functions that query the cluster's DNS. */
 export const DNS_QUESTIONS = NETWORK.lines('dns');
 
+/** Defines `list_stale_addresses` on a host, which checks flannel's bridge. */
+export const LIST_STALE_ADDRESSES = NETWORK.definition('list_stale_addresses');
+
+/** Defines `find_drop_policies` on a host, which checks its firewall. */
+export const FIND_DROP_POLICIES = ['drops_pods', 'find_drop_policies']
+  .map((name) => FIREWALL.definition(name))
+  .join('\n');
+
 /** The question for the objects that were changed last, for one master. */
 export const RECENT_CHANGES = CLUSTER.lines('recent_changes');
 
@@ -36,6 +47,7 @@ export const RECENT_CHANGES = CLUSTER.lines('recent_changes');
 export function questionFunctions({ hasEtcd, hasKubernetes, places }: RunbookCluster): string {
   return [
     HOST.lines('opening'),
+    prelude('shorten_errors'),
     ...(hasEtcd ? [HOST.lines('hash_members', { port: places.clientPort })] : []),
     ...(hasKubernetes ? [CLUSTER.lines('requests'), SHARED_STATE.lines('digests'), DNS_QUESTIONS] : []),
   ].join('\n');
@@ -76,7 +88,10 @@ export function hostQuestions(cluster: RunbookCluster): string {
   const data_dir = places.dataDir;
   const nodeQuestions = [
     NETWORK.lines('services'),
+    LIST_STALE_ADDRESSES,
     NETWORK.lines('new_pods'),
+    FIND_DROP_POLICIES,
+    'in_background find_drop_policies',
     READ_FAILING_REQUESTS,
     FIND_PROXY_FAILURE,
     CLIENT.lines('failing_requests'),

@@ -35,14 +35,14 @@ ask_cluster() {
 check_cluster() {
   local error key node
   if [ -z "$admin_master" ]; then
-    if [ "$code" = 0 ]; then found client-requests-unchecked "$RANK_UNCHECKED" unknown '' 'no master has tried the requests of clients. Run again: %s' "$status_command"; fi
+    if ! has_problem; then found client-requests-unchecked "$RANK_UNCHECKED" unknown '' 'no master has tried the requests of clients. Run again: %s' "$status_command"; fi
     return
   fi
   host=$admin_master
   for key in listed-objects listed-system listed-backends listed-dns-pods listed-pending-pods listed-rights; do
     if [ "${answers[$host $key]-}" = ok ]; then continue; fi
     # With another problem, that one is the likely cause.
-    if [ "$code" = 0 ]; then found objects-unchecked "$RANK_UNCHECKED" unknown '' 'the objects of the cluster could not be checked: %s. Run again: %s' "${answers[$host $key]-$(ssh_error "$host")}" "$status_command"; fi
+    if ! has_problem; then found objects-unchecked "$RANK_UNCHECKED" unknown '' 'the objects of the cluster could not be checked: %s. Run again: %s' "${answers[$host $key]-$(ssh_error "$host")}" "$status_command"; fi
     return
   done
   if has_failed others; then report_write "$(tell 'objects cannot be created')" ok; fi
@@ -55,6 +55,7 @@ check_cluster() {
   check_replacements
   check_controllers
   check_pod_network
+  for host in $masters $workers; do check_firewall; done
   check_dns
   for host in $masters $workers; do
     if [ -n "${answers[$host end]-}" ] && is_ready "$host"; then check_node_network; fi
@@ -66,10 +67,13 @@ check_rights() {
   local owner user request
   while read -r owner user request; do
     case $owner in
-      # Only kubeadm needs this right, and its own checks report it.
-      rotation) ;;
+      # Only kubeadm needs these rights, and its own checks report them.
+      bootstrap | approval | rotation) ;;
       built-in) found default-role-changed "$RANK_PERMISSIONS" problem '' '%s may no longer %s. %s' "$user" "$request" "$(restore_default_roles)" ;;
-      *) found addon-forbidden "$RANK_PERMISSIONS" problem '' '%s may no longer %s, so it misses changes, and fails at its next start. Restore its rights: %s' "$owner" "$request" "$(restore_addon "$owner" "$(by_hand)")" ;;
+      *)
+        found addon-forbidden "$RANK_PERMISSIONS" problem '' '%s may no longer %s, so it misses changes, and fails at its next start. Restore its rights: %s' "$owner" "$request" "$(restore_addon "$owner" "$(by_hand)")"
+        set_subject "$owner"
+        ;;
     esac
   done < <(lines_of "$admin_master" denied | awk '!seen[$1]++')
 }
@@ -82,15 +86,23 @@ check_replacements() {
   if [[ $error =~ pods\ \"([a-z0-9-]+)\.([a-z0-9.-]+)\" ]]; then namespace=${BASH_REMATCH[1]} name=${BASH_REMATCH[2]}; fi
   if [[ -n $name && $error = *'service account'* ]]; then
     found addon-service-account-missing "$RANK_PERMISSIONS" problem '' 'the Pods of %s could not be replaced: %s. Restore it: %s' "$name" "$error" "$(restore_addon "$name" "$(by_hand)")"
+    set_subject "$name"
   else
     report_write "$(tell 'the Pods of DNS or the network could not be replaced')" failed "$namespace"
   fi
 }
 
-# Whatever the problem is, a recent change is a likely cause. A master that is down, or a changed host, needs no such hint.
+# The findings that a changed object can cause, and that do not name it.
+UNEXPLAINED=' request-throttled request-forbidden webhook-hung namespace-rejected component-forbidden default-role-changed controller-lease-expired
+  controller-stuck daemon-set-not-ready dns-down dns-pod-not-ready dns-answer-wrong dns-not-answering dns-service-down api-watch-failed '
+# A recent change is a likely cause of those. If another problem comes first, that one is more likely.
 show_recent_changes() {
-  local minutes manager object namespace changes='' newest=''
-  if [ -z "$admin_master" ] || [ "$code" != 4 ] || has_problem_before "$RANK_ADMISSION" || grep -qs '^differs ' "$work"/*; then return; fi
+  local minutes manager object namespace changes='' newest='' index first=''
+  if [ -z "$admin_master" ] || [ "$code" != 4 ] || grep -qs '^differs ' "$work"/*; then return; fi
+  for index in ${findings_by_rank[first_problem_rank]}; do
+    if [ "${finding_severities[index]}" != note ]; then : "${first:=${finding_ids[index]}}"; fi
+  done
+  if [[ $UNEXPLAINED != *" $first"[[:space:]]* ]]; then return; fi
   with_functions ask_host "$admin_master" << 'HOST'
 # @recent_changes@
 HOST
@@ -127,6 +139,7 @@ check_controllers() {
       if has_problem_before "$RANK_CONTROLLERS"; then continue; fi
       found controller-lease-expired "$RANK_CONTROLLERS" problem '' 'no %s is active: its lease was last renewed %s s ago, by %s. Delete the lease, so that a master takes it within a minute: %s. If none does: %s' "$program" "${age:-?}" "${holder:--}" \
         "$(kubectl_command "-n kube-system delete lease $program")" "$(restore_manifest "$program")"
+      set_subject "$program"
       continue
     fi
     if [ "$program" = kube-scheduler ]; then
@@ -137,6 +150,7 @@ check_controllers() {
     if [ -n "$waiting" ] && ! has_problem_before "$RANK_CONTROLLERS"; then
       found controller-stuck "$RANK_CONTROLLERS" problem '' '%s on %s holds the lease, but has not handled the %s. Restart it: %s. If that does not help within two minutes: %s' "$program" "$holder" "$waiting" \
         "$(at "$host" "pkill -KILL -x ${program:0:15}")" "$(restore_manifest "$program")"
+      set_subject "$program"
     fi
   done
   name=$(lines_of "$admin_master" cordoned-node | xargs)

@@ -70,6 +70,7 @@ check_member_list() {
     else
       found etcd-member-unplanned "$RANK_UNPLANNED_MEMBER" problem '' 'etcd member %s at %s is not in your program. It is %s. %s' "$id" "$place" "$what" "$(for_host '' describe_surviving_data)$(tell 'Remove it: %s' "$(remove_member)")"
     fi
+    set_subject "$id"
   done < <(lines_of "$host" member)
 }
 wrong_url=''

@@ -154,7 +154,7 @@ check_hashes() {
 check_bootstrap_flag() {
   for host in $masters; do
     # The repair restarts a member, so it is advised only in a healthy cluster.
-    if [ -n "${answers[$host may-bootstrap]-}" ] && [ "$code" = 0 ]; then
+    if [ -n "${answers[$host may-bootstrap]-}" ] && ! has_problem; then
       found etcd-may-bootstrap "$RANK_BOOTSTRAP_FLAG" note "$host" 'if its etcd data is lost, it will start a new, empty cluster. %s' "$(prevent_bootstrap)"
     fi
   done

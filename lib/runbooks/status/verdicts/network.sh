@@ -36,6 +36,7 @@ check_pod_network() {
     if [ $((desired - ready)) -gt "$unready" ] || { [ "$desired" -lt "$wanted" ] && [ "$(count_running_pods)" -lt "$wanted" ]; }; then
       found daemon-set-not-ready "$RANK_CLUSTER_SERVICES" problem '' 'the DaemonSet %s has ready Pods on %s of %s nodes. See why: %s. If it was changed: %s' "$namespace/$name" "$ready" "$all" \
         "$(kubectl_command "-n $namespace get pods -o wide")" "$(restore_addon "$name" "$(kubectl_command "-n $namespace rollout undo daemonset $name")")"
+      set_subject "$namespace/$name"
     fi
   done < <(network_daemon_sets)
   # Other Pod networks can replace kube-proxy.
@@ -58,7 +59,7 @@ HOST
 
 check_dns() {
   local places name node failing=() restart
-  restart=$(kubectl_command "-n kube-system rollout restart deployment -l k8s-app=kube-dns")
+  restart=$(unless_addon_stuck coredns "$(kubectl_command "-n kube-system rollout restart deployment -l k8s-app=kube-dns")")
   places=$(lines_of "$admin_master" dns-pod | awk '$4 == "True" { print $2 }' | sort -u | xargs)
   if ! grep -q '^dns-pod ' "$work/$admin_master" && ! has_object ConfigMap/coredns && [[ -z ${answers[$admin_master has-coredns]-} || ${answers[$admin_master dns]-ok} = ok ]]; then
     found dns-unchecked "$RANK_ADDON_UNCHECKED" note '' 'DNS was not checked, because the cluster has no CoreDNS. See %s' "$(kubectl_command "-n kube-system get pods")"
@@ -138,29 +139,29 @@ HOST
 
 # Whether a Ready node could start a Pod, and whether that Pod would reach the Services.
 check_node_network() {
-  local error program package pod
+  local error program package pod rank=$RANK_NODE count=${#finding_ids[@]} cause=${answers[$host lacks-program]-}
+  if [[ ${answers[$host failed-pull]-} = sandbox* ]]; then cause=pull; fi
   if [ -n "${answers[$host lacks-program]-}" ]; then
     read -r program package <<< "${answers[$host lacks-program]}"
     found pod-binary-missing "$RANK_NODE" problem "$host" 'it cannot start Pods, because the program %s is missing or damaged. Install it again: %s' "$program" \
       "$(if [ -n "$package" ]; then at "$host" "apt-get install --reinstall -y $package"; else restore_host; fi)"
-  elif [[ -n ${answers[$host other-network]-} && $network = flannel ]]; then
-    found cni-config-unplanned "$RANK_NODE" problem "$host" 'new Pods get their network from %s, and not from flannel. Move it away: %s' "${answers[$host other-network]}" "$(at "$host" "mv ${answers[$host other-network]} /root/")"
-  elif [[ -n ${answers[$host flannel-lacks]-} && $network = flannel ]]; then
-    found flannel-file-missing "$RANK_NODE" problem "$host" 'it cannot start Pods, because %s is missing or damaged. flannel writes it when its Pod starts: %s' "${answers[$host flannel-lacks]}" "$(restart_network "$host")"
-  elif [[ -n ${answers[$host stale-bridge]-} && $network = flannel ]]; then
-    found bridge-address-stale "$RANK_NODE" problem "$host" 'it cannot start Pods, because the bridge cni0 has %s, which is not in its subnet. %s' "${answers[$host stale-bridge]}" "$(restore_host)"
-  elif [[ -n ${answers[$host no-pod-addresses]-} && $network = flannel ]]; then
-    found pod-addresses-exhausted "$RANK_NODE" problem "$host" 'it cannot start Pods, because all %s addresses of its subnet are reserved. Release those of Pods that are gone: %s' "${answers[$host no-pod-addresses]}" \
-      "$(at "$host" 'ls /run/containerd/io.containerd.runtime.v2.task/k8s.io | grep -LFf - /var/lib/cni/networks/*/[0-9]* | xargs -r rm')"
-  elif read -r pod error <<< "${answers[$host no-sandbox]-}" && grep -qxF "pending $pod" "$work/$admin_master"; then
-    found pod-start-failed "$RANK_SYMPTOM" problem "$host" 'it cannot start the Pod %s: %s. If other Pods do not start there either, restart its network Pods: %s. If that does not help: %s' "$pod" "$error" "$(restart_network "$host")" "$(restore_host)"
+  fi
+  if [ "$network" = flannel ]; then check_flannel_node; fi
+  read -r pod error <<< "${answers[$host no-sandbox]-}"
+  if is_network_error "$error"; then
+    rank=$RANK_SYMPTOM
+    if [ "${#finding_ids[@]}" != "$count" ]; then cause=network; fi
+  fi
+  if [[ -n $pod && (-z $cause || -n $verified) ]] && is_waiting "$pod"; then
+    found pod-start-failed "$rank" problem "$host" 'it cannot start the Pod %s: %s. If other Pods do not start there either, restore its files: %s' "$pod" "$error" "$(restore_host)"
   fi
   # Any problem of the API or the network would also cause the findings below.
-  if has_problem_before "$RANK_SYMPTOM" || is_any_api_young; then return; fi
+  if has_problem_before "$RANK_SYMPTOM" || { [ -z "$verified" ] && is_any_api_young; }; then return; fi
   for program in kube-proxy coredns flannel; do
     if ! has_failed "cannot-watch-$program"; then continue; fi
     found api-watch-failed "$RANK_DEGRADED" problem "$host" '%s cannot read from the API, so it misses changes: %s. %s' "$program" "$error" \
       "$(unblock_or "$(tell 'Restore it: %s' "$(restore_addon "$program" "$(restart_network "$host")")")" "$host")"
+    set_subject "$program"
   done
   if [ -n "${answers[$host api-service]-}" ]; then
     found api-unreachable-from-pods "$RANK_DEGRADED" problem "$host" 'its Pods cannot reach the API at %s, which leads to %s. %s' "${answers[$host api-service]}" "$(lines_of "$admin_master" 'backend default/kubernetes' | xargs)" "$(repair_pod_network "$host")"
@@ -172,6 +173,24 @@ check_node_network() {
     found dns-unreachable-from-pods "$RANK_OBSERVATION" note "$host" 'the host can use the DNS Service, but its Pods cannot. If no network policy forbids it: %s' "$(restart_network "$host")"
   fi
 }
+check_flannel_node() {
+  local stale=${answers[$host stale-bridge]-}
+  if [ -n "${answers[$host other-network]-}" ]; then
+    found cni-config-unplanned "$RANK_NODE" problem "$host" 'new Pods get their network from %s, and not from flannel. Move it away: %s' "${answers[$host other-network]}" "$(at "$host" "mv ${answers[$host other-network]} /root/")"
+    return
+  fi
+  if [ -n "${answers[$host flannel-lacks]-}" ]; then
+    found flannel-file-missing "$RANK_NODE" problem "$host" 'it cannot start Pods, because %s is missing or damaged. flannel writes it when its Pod starts: %s' "${answers[$host flannel-lacks]}" "$(restart_network "$host")"
+  fi
+  if [ -n "$stale" ]; then
+    found bridge-address-stale "$RANK_NODE" problem "$host" 'it cannot start Pods, because the bridge cni0 has %s, which is not its address in the Pod network. Remove it: %s' "$stale" \
+      "$(runbook repair-host "--node $host" "$(at "$host" "ip address del $stale dev cni0")")"
+  fi
+  if [ -n "${answers[$host no-pod-addresses]-}" ]; then
+    found pod-addresses-exhausted "$RANK_NODE" problem "$host" 'it cannot start Pods, because all %s addresses of its subnet are reserved. Release those of Pods that are gone: %s' "${answers[$host no-pod-addresses]}" \
+      "$(at "$host" 'ls /run/containerd/io.containerd.runtime.v2.task/k8s.io | grep -LFf - /var/lib/cni/networks/*/[0-9]* | xargs -r rm')"
+  fi
+}
 is_any_api_young() {
   local host
   for host in $masters; do
@@ -181,6 +200,10 @@ is_any_api_young() {
 }
 # repair_pod_network NODE...
 repair_pod_network() {
+  local node
+  for node; do
+    if [ -n "${firewalled[$node]-}" ]; then tell 'Correct the firewall of %s first, then check again: %s' "$node" "$status_command" && return; fi
+  done
   unblock_or "$(tell 'Restart the network Pods: %s. If that does not help within a minute, restore their settings: %s' "$(restart_network "$@")" \
     "$(restore_addon network "$(kubectl_command "get networkpolicies -A")")")" "$@"
 }
@@ -193,11 +216,12 @@ repair_mtu() {
 # restart_network NODE...: the command that deletes the Pods of kube-proxy and of the Pod network on these nodes. If none is known, it lists the Pods.
 restart_network() {
   local node namespace desired labels commands=''
+  if withhold_if_rejected "$ADMISSION_ERRORS|forbidden"; then return; fi
   for node in $(printf '%s\n' "$@" | uniq); do
     while read -r _ namespace _ desired _ labels; do
       if [[ $desired != 0 && -n $labels ]]; then commands+="; $own_kubectl delete pods -n $namespace --field-selector=spec.nodeName=$node -l ${labels#,}"; fi
     done < <(network_daemon_sets)
   done
   : "${commands:=$own_kubectl get pods -A --field-selector=spec.nodeName=$1}"
-  as_command "${commands#; }"
+  unless_stuck host-network "$(as_command "${commands#; }")" "$*"
 }

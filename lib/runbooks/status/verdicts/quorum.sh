@@ -136,13 +136,13 @@ restore_backup() {
   local snapshot commands
   snapshot=$(last_backup)
   if [ -e "$folder/fetch-backup.sh" ]; then
-    printf '%s ' "$(tell '%s downloads the newest off-cluster copy, and prints its path, SNAPSHOT.' "$(tagged_runbook fetch-backup)")"
+    printf '%s ' "$(tell '%s downloads the newest off-cluster copy, and prints its path, SNAPSHOT.' "$(plain_runbook fetch-backup)")"
     if [ -n "$snapshot" ]; then printf '%s ' "$(tell 'Use %s instead if that is newer.' "$snapshot")"; fi
     snapshot=SNAPSHOT
   fi
   if [ -z "${1-}" ]; then tagged_runbook restore-cluster "--snapshot ${snapshot:-FILE}" && return; fi
   # These must work without Node, so the tag is kept apart from the script's path.
-  commands="${RUNBOOK_TAG}restore-cluster$RUNBOOK_TAG../$1 --create-cluster $masters && ./restore-cluster.sh --snapshot ${snapshot:-SNAPSHOT} && ./status.sh"
+  commands="${RUNBOOK_TAG}restore-cluster$RUNBOOK_TAG../$1 --create-cluster $masters && ./restore-cluster.sh --snapshot ${snapshot:-SNAPSHOT}$FIXES_TAG && ./status.sh"
   tell '%s in the project folder installs the masters and restores the data. Without Node: %s' "$(as_command "npx kvorum restore ${snapshot:-SNAPSHOT}")" "$(as_command "$commands")"
 }
 restore_on_new_masters() { restore_backup '@installer@'; }
@@ -188,7 +188,8 @@ check_lost_majority() {
   elif [ -n "$survivor" ]; then
     advice="$(tell 'All lost permanently, and can you accept losing the last writes?') $(runbook recover-quorum "--survivor $survivor" "$(by_hand)")"
   elif [ "${#waiting[@]}" != 0 ]; then
-    advice="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
+    # It only saves the data, for a new cluster.
+    advice="$(tell 'All lost permanently?') $(if [ -e "$folder/back-up-arbiter.sh" ]; then plain_runbook back-up-arbiter; else by_hand; fi)"
   else
     advice=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(as_command "$(at "$readable" "cat ${answers[$readable read-only]}/member/snap/db") > etcd.db")" "$(tagged_runbook restore-cluster '--snapshot etcd.db')")
   fi

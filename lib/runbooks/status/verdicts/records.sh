@@ -58,7 +58,7 @@ check_backup() {
 check_scheduled_backups() {
   local namespace name result subject message again
   if [ -z "$admin_master" ]; then return; fi
-  if [ "$code" = 0 ] && [ "${answers[$admin_master listed-backups]-}" != ok ]; then
+  if ! has_problem && [ "${answers[$admin_master listed-backups]-}" != ok ]; then
     found scheduled-backup-unchecked "$RANK_HOUSEKEEPING" note '' 'the scheduled backups could not be checked: %s. Run again: %s' "${answers[$admin_master listed-backups]-?}" "$status_command"
   fi
   while read -r namespace name result subject message; do
@@ -67,7 +67,9 @@ check_scheduled_backups() {
       failed) found scheduled-backup-failed "$RANK_RETRIED" problem '' 'the last run of the scheduled backup %s has failed (Job %s): %s. Fix the cause, then run it: %s' "$namespace/$name" "$subject" "${message%.}" "$again" ;;
       missed) found scheduled-backup-missed "$RANK_RETRIED" problem '' 'the scheduled backup %s has missed at least two runs since %s. See why: %s. Then run it: %s' "$namespace/$name" "$subject" "$(kubectl_command "-n $namespace describe cronjob $name")" "$again" ;;
       suspended) found scheduled-backup-suspended "$RANK_HOUSEKEEPING" note '' 'the scheduled backup %s is suspended, and has missed at least two runs since %s. Resume it, or run it once: %s' "$namespace/$name" "$subject" "$again" ;;
+      *) continue ;;
     esac
+    set_subject "$namespace/$name"
   done < <(lines_of "$admin_master" scheduled-backup)
 }
 
@@ -83,7 +85,9 @@ check_runs() {
       # A journal of 0.5.0 or earlier may have a value after this flag.
       given=${given/--foreign yes/--foreign}
       unfinished=$name
-      found runbook-unfinished "$RANK_UNFINISHED_RUNBOOK" note '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "$(tagged_runbook "$name" "$given")"
+      # The options include the --fixes of a run that was advised.
+      found runbook-unfinished "$RANK_UNFINISHED_RUNBOOK" note '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "$(plain_runbook "$name" "$given")"
+      set_subject "$name"
     fi
   done
 }

@@ -69,10 +69,16 @@ export function compareHostSecrets(
 }
 
 /** Whether a finding is about an edited or missing file whose secret this run replaces. It must not block the run. */
-export function isAboutReplacedSecret({ firstDeliveries }: ApplyRun, { id, hosts, message }: StatusFinding): boolean {
+export function isAboutReplacedSecret({ firstDeliveries }: ApplyRun, { id, hosts, subject }: StatusFinding): boolean {
   const { hostSecrets = [] } = firstDeliveries;
   return (
     ['file-changed', 'file-missing'].includes(id) &&
-    hostSecrets.some(({ host, entry }) => hosts.includes(host) && message.includes(entry))
+    hostSecrets.some(({ host, entry }) => hosts.includes(host) && isFileOfEntry(subject ?? '', entry))
   );
+}
+
+/** @param entry A path, or the name of a unit. */
+function isFileOfEntry(path: string, entry: string): boolean {
+  const unit = `/etc/systemd/system/${entry}`;
+  return path === entry || path === unit || path.startsWith(`${unit}.d/`);
 }

@@ -165,6 +165,34 @@ describe('requests', () => {
       ],
     ],
     [
+      'but not by repairs, or by the namespaces of apps',
+      () => {
+        reject('token', 429, 'Too many requests, please try again later.');
+        const now = new Date(world.createdAt).toISOString();
+        list(
+          'changes',
+          `${now} kvorum-repair DaemonSet kube-proxy kube-system`,
+          `${now} kubectl-create Namespace shop`,
+        );
+      },
+      4,
+      [
+        [
+          'master-1: a service account cannot authenticate: Too many',
+          '/debug/api_priority_and_fairness/dump_priority_levels',
+        ],
+      ],
+    ],
+    [
+      'a problem whose cause is known shows none',
+      () => {
+        world.answer('10.0.0.1', 'stale-bridge 10.9.0.1/24');
+        list('changes', `${new Date(world.createdAt).toISOString()} helm FlowSchema limit`);
+      },
+      4,
+      [['master-1: it cannot start Pods', REPAIR]],
+    ],
+    [
       'a healthy cluster shows none',
       () => list('changes', `${new Date(world.createdAt).toISOString()} helm FlowSchema limit`),
       0,
@@ -251,8 +279,14 @@ describe('what fails silently until a restart', () => {
       'kubelet certificates that nobody approves',
       () => list('rights', 'denied rotation system:node:master-1 create certificatesigningrequests/selfnodeclient'),
       4,
-      [['kubelets cannot renew their certificates', '--group=system:nodes']],
+      [['kubelets cannot renew their certificates', '| kubectl auth reconcile -f -']],
     ],
+    ...['bootstrap', 'approval'].map((right): Case => [
+      `a missing right to join: ${right}`,
+      () => list('rights', `denied ${right} system:bootstrap:kvorum create certificatesigningrequests`),
+      4,
+      [['no node can join', '| kubectl auth reconcile -f -']],
+    ]),
     [
       'a renewal timer that is off',
       () => {
@@ -400,7 +434,7 @@ describe('a node that is Ready', () => {
     ['without free addresses', answer('no-pod-addresses 253'), 4, [['master-1: it cannot start Pods', "xargs -r rm'"]]],
     [
       'with a bridge of another subnet',
-      answer('stale-bridge 10.9.0.1'),
+      answer('stale-bridge 10.9.0.1/24'),
       4,
       [['master-1: it cannot start Pods', REPAIR]],
     ],
@@ -671,7 +705,7 @@ describe('what masters must share', () => {
     world = new StoredHosts(THREE);
     world.write('10.0.0.2', KEY, 'private-key');
     flags('--service-x=usual', '--service-x=usual', '--service-x=private-flag');
-    expect((await world.look()).stdout.match(/differs|private/g)).toEqual(['differs', 'differs']);
+    expect((await world.look()).stdout.match(/ differs|private/g)).toEqual([' differs', ' differs']);
   });
 });
 

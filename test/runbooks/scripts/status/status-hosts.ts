@@ -7,6 +7,7 @@ import { runbooksOf } from 'kvorum/operations';
 
 import type { Outcome } from '../../../judges/run';
 import { StubHosts } from '../stub-hosts';
+import { findUnverifiedRepairs, withoutFixes } from './advised-repairs';
 
 /** The manifests of the control plane. */
 export const MANIFESTS = 'etc/kubernetes/manifests';
@@ -180,6 +181,7 @@ export class StatusHosts extends StubHosts {
   /** Runs status.sh. What it says has the paths and the ssh of real hosts. */
   public async look(args: readonly string[] = [], env: Readonly<Record<string, string>> = {}): Promise<Outcome> {
     const { code, stdout, stderr } = await this.run(this.statusScript, args, undefined, env);
+    expect(findUnverifiedRepairs(stdout)).toEqual([]);
     const plain = stdout.replaceAll(this.path('programs/ssh'), 'ssh').replaceAll(this.path('disks/'), '/disks/');
     return { code, stdout: plain.replace(/\/disks\/[\d.]+/g, '').replaceAll(this.path('home'), '~'), stderr };
   }
@@ -194,10 +196,12 @@ export class StatusHosts extends StubHosts {
     return this.run(script, [...args, '--until', step], { after: `Type ${this.shape.name}`, line: this.shape.name });
   }
 
-  /** Expects an exit code, and these findings in this order, and no other one. */
+  /** Expects an exit code, and these findings in this order, and no other one. Their advice is given without `--fixes`. */
   public async expectVerdict(code: number, findings: readonly Finding[]): Promise<void> {
     const outcome = await this.look();
-    const lines = outcome.stdout.split('\n').filter((line) => line.startsWith('!'));
+    const lines = withoutFixes(outcome.stdout)
+      .split('\n')
+      .filter((line) => line.startsWith('!'));
     const shown = lines.map((line, i): Finding | string => {
       const [what = '', next = ''] = findings[i] ?? [];
       return line.startsWith(`! ${what}`) && line.endsWith(` ${next}`) ? [what, next] : line;

@@ -25,6 +25,7 @@ test('--json has the table and the findings, whatever a log contains', async () 
           repair: { runbooks: ['repair-host'], action: expect.stringMatching(/^\.\/repair-host\.sh --node master-1/) },
           severity: 'problem',
           hosts: ['master-1'],
+          subject: null,
           message: expect.stringContaining(words.replace('\t', ' ')),
         },
       ],

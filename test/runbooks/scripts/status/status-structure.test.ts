@@ -33,7 +33,7 @@ describe('answers', () => {
     ['[$host crashes-$1]', '[$host crashed-$1]', 'crashed-PROGRAM'],
     ['has_failed discovery', 'has_failed discover', 'discover'],
     ['" cordoned-node', '" cordoned-nodes', 'cordoned-nodes'],
-    ["'^denied rotation", "'^deny rotation", 'deny'],
+    ["'^denied bootstrap", "'^deny bootstrap", 'deny'],
     ['$1 == "dns-port"', '$1 == "dns-ports"', 'dns-ports'],
     ['in listed-objects', 'in listed-object', 'listed-object'],
     ['echo "full ', 'echo "ful ', 'full'],
