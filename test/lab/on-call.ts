@@ -38,7 +38,8 @@ export function onCall(journey: Journey) {
   async function repair(pattern: RegExp): Promise<void> {
     const command = await firstFinding(pattern);
     const [, args, answer] = /^npx kvorum run (\S+(?: --\S+ (\S+))?.*)$/.exec(command) ?? [];
-    await (args === undefined ? journey.reader.type(command) : journey.runbook(args, { answer }));
+    if (args === undefined) await journey.reader.type(command);
+    else expect(await journey.runbook(args, { answer })).toContain('status no longer finds');
     await healthy();
   }
 

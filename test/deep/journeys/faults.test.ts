@@ -6,6 +6,7 @@ import { breakApiContact } from './faults/api-contact';
 import { failOver } from './faults/failover';
 import { breakHosts } from './faults/hosts';
 import { breakMasters } from './faults/masters';
+import { breakNodes } from './faults/nodes';
 import { breakWorkloads } from './faults/workloads';
 
 describeJourney('faults', { releases: [INIT_RELEASE] }, (journey, step) => {
@@ -17,6 +18,7 @@ describeJourney('faults', { releases: [INIT_RELEASE] }, (journey, step) => {
 
   breakApiContact(journey, step);
   breakWorkloads(journey, step);
+  breakNodes(journey, step);
   breakHosts(journey, step);
   failOver(journey, step);
   breakMasters(journey, step);

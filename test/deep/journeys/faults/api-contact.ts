@@ -35,7 +35,7 @@ export function breakApiContact(journey: Journey, step: Step): void {
         mv /root/scheduler.conf ${SCHEDULER_CONF}`);
     }
     for (const name of MASTERS) {
-      const advice = `it schedules no Pod.*: npx kvorum run (repair-host --node ${name})`;
+      const advice = `it schedules no Pod.*: npx kvorum run (repair-host --node ${name} .*)`;
       expect(await journey.runbook(await firstFinding(new RegExp(advice)))).toContain('services: starting');
     }
     await healthy();

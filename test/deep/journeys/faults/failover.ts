@@ -16,7 +16,7 @@ export function failOver(journey: Journey, step: Step): void {
 
   async function powerOnAfterTraffic(host: Host): Promise<void> {
     await journey.waitForTraffic(NODES.filter((name) => name !== host.name));
-    const advice = `npx kvorum run replace-master --dead ${host.name}`;
+    const advice = `npx kvorum run replace-master --dead ${host.name} --fixes master-unreachable@${host.name}`;
     await onCall(journey).firstFinding(new RegExp(`^! ${host.name} does not answer.*${advice}$`));
     await host.powerOn();
   }

@@ -41,7 +41,7 @@ export function breakHosts(journey: Journey, step: Step): void {
 
   step('does not advise restarting a kubelet with an empty configuration', async () => {
     await master.exec(': > /var/lib/kubelet/config.yaml && systemctl restart kubelet');
-    await repair(/^! master-1: .*(npx kvorum run repair-host --node master-1)$/);
+    await repair(/^! master-1: .*(npx kvorum run repair-host --node master-1 --fixes \S+)$/);
   });
 
   step('leaves a Pod alone that has just been replaced', async () => {

@@ -34,24 +34,24 @@ export function breakMasters(journey: Journey, step: Step): void {
   // This must precede the wrong key: flannel loses its watch then, and misses that a Node came back with another subnet.
   step('restores the role of a master whose Node was deleted', async () => {
     await journey.kubectl('delete node master-2');
-    await repair(/^! master-2.*(npx kvorum run repair-host --node master-2)$/);
+    await repair(/^! master-2.*(npx kvorum run repair-host --node master-2 --fixes \S+)$/);
     expect(await journey.kubectl(`get node master-2 -o 'jsonpath={.spec.taints[*].key}'`)).toContain('control-plane');
   });
 
   step('finds a master with another service account key', async () => {
     await second.exec(`cd ${PKI} && openssl genrsa -out sa.key && openssl rsa -in sa.key -pubout -out sa.pub`);
     await second.exec('pkill -KILL -x kube-apiserver');
-    await repair(/^! master-1: .*sa\.(?:key|pub).*(npx kvorum run repair-host --node master-1)$/);
+    await repair(/^! master-1: .*sa\.(?:key|pub).*(npx kvorum run repair-host --node master-1 --fixes \S+)$/);
   });
 
   step('regains administrator access', async () => {
     await journey.kubectl('delete clusterrolebinding kubeadm:cluster-admins');
-    await repair(/administrator access with admin.conf fails.*(npx kvorum run restore-admin-access)$/);
+    await repair(/administrator access with admin.conf fails.*(npx kvorum run restore-admin-access --fixes \S+)$/);
   });
 
   step('removes a leftover learner', async () => {
     await first.exec(`${ETCDCTL} member add ghost --learner --peer-urls=https://10.0.0.99:2380`);
-    await repair(/a learner that has never started.*(npx kvorum run remove-etcd-member --id \w+)$/);
+    await repair(/a learner that has never started.*(npx kvorum run remove-etcd-member --id \w+ --fixes \S+)$/);
     expect(await first.exec(`${ETCDCTL} member list`)).not.toContain('10.0.0.99');
   });
 
@@ -71,7 +71,9 @@ export function breakMasters(journey: Journey, step: Step): void {
 
   step('says that a master needs another disk, and the replacement waits for it', async () => {
     await second.exec(withoutPod('etcd', FAIL_DISK));
-    await firstFinding(/^! master-1: etcd is not running because \S+ is read-only.* replace-master --dead master-1$/);
+    await firstFinding(
+      /^! master-1: etcd is not running because \S+ is read-only.* replace-master --dead master-1 --fixes \S+$/,
+    );
     const changeDisk = async () => void (await second.exec('! mountpoint /var/lib/etcd || umount -l /var/lib/etcd'));
     const asking = /is read-only because its disk has failed/;
     expect(await journey.replaceMaster('master-1', [asking, changeDisk])).toMatch(asking);
@@ -88,11 +90,15 @@ export function breakMasters(journey: Journey, step: Step): void {
     );
     await lab.ssh.forgetKey(first);
     await first.destroy();
-    await firstFinding(/^! master-0: this master is no longer an etcd member.* replace-master --dead master-0$/);
+    await firstFinding(
+      /^! master-0: this master is no longer an etcd member.* replace-master --dead master-0 --fixes \S+$/,
+    );
     expect((await journey.run('npx kvorum verify')).code).toBeGreaterThanOrEqual(4);
     await journey.boot('master-0');
     await lab.ssh.trustKey(first);
-    await repair(/^! master-0: .*is safe on master-1 master-2 .*(npx kvorum run replace-master --dead master-0)$/);
+    await repair(
+      /^! master-0: .*is safe on master-1 master-2 .*(npx kvorum run replace-master --dead master-0 --fixes \S+)$/,
+    );
   });
 
   step('rebuilds a healthy master, although the runbook is killed', async () => {
