@@ -215,7 +215,6 @@ export const KUBEADM: RunbookCatalogue = {
   '%s is a master in the cluster, but not in your program. %s':
     '%s — master-узел, хотя в программе его среди master-узлов нет. %s',
   'Was it added by hand? Add it to the program': 'Добавили вручную? Внесите его в программу',
-  'it is not registered as a node. %s': 'его нет среди узлов кластера. %s',
   'Is it powered on? It should join at boot. See why it does not: %s':
     'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s',
   'Rejoin it with the command printed by: %s': 'Присоедините его снова командой, которую выведет %s',
