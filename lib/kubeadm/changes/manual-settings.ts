@@ -29,6 +29,14 @@ const ADVICE: Readonly<Record<string, string>> = {
   kubeProxy: `set proxy.disabled ${IN_CONFIG_MAP}. Delete the DaemonSet kube-proxy, or create it with \`kvorum run restore-addon --addon kube-proxy\``,
 };
 
+/** What the runbook restarts for a setting, if that is more than its name says. */
+const RESTARTS: Readonly<Record<string, string>> = {
+  coreDns: 'new zones or servers replace its Pods, one at a time',
+  exposeMetrics: 'restarts the control plane and kube-proxy, one host at a time',
+  'extraArgs.etcd': 'restarts etcd and its API server, one master at a time',
+  kubeProxy: 'replaces its Pods, one at a time',
+};
+
 /** The settings of `Kubeadm` and `ExistingKubeadm` that are manual whatever their values. */
 const ALWAYS_MANUAL =
   /^(?:encryption|imageRepository|clusterName|certificatesDir|encryptionAlgorithm|c(?:aC)?ertificateValidityPeriod|dns|proxy|localEtcd\.(?!extra)\w+)\b/;
@@ -62,7 +70,9 @@ export function reviseManualRows(rows: readonly DraftRow[], { before, after }: R
   return rows.map((row) => {
     const { runbook: _runbook, ...rest } = row;
     const { target, property = '' } = row;
-    if (target.name !== 'kubeadm' || !undelivered.includes(property)) return row;
+    if (target.name !== 'kubeadm') return row;
+    if (!undelivered.includes(property))
+      return Object.hasOwn(RESTARTS, property) ? { ...row, note: RESTARTS[property] } : row;
     if (property === KUBELET && !isSame(before.machines?.[KUBELET_FLAGS], after.machines?.[KUBELET_FLAGS])) {
       return { ...rest, effect: 'needs apply.sh', note: 'restarts each kubelet whose flags change' };
     }

@@ -16,14 +16,14 @@ export const SETTINGS: RunbookCatalogue = {
     'изменение control plane начато, но не завершено. Примените настройки программы: %s',
   'Applies new settings to the control plane, one master at a time.':
     'Применяет новые настройки control plane по одному master-узлу.',
-  'No interrupted change keeps an etcd member down': 'Прерванное изменение не мешает работе ни одного члена etcd',
+  'No interrupted change keeps an etcd member down': 'Прерванное изменение не мешает работе ни одного участника etcd',
   'The member is healthy. If it was not, it has its previous manifest again.':
-    'Член etcd исправен. Если он не работал, ему возвращён прежний манифест.',
-  'The etcd member has the new settings': 'Член etcd работает с новыми настройками',
+    'Участник etcd исправен. Если он не работал, ему возвращён прежний манифест.',
+  'The etcd member has the new settings': 'Участник etcd работает с новыми настройками',
   'etcd runs with the new flags. It has restarted only if they differed.':
     'etcd работает с новыми флагами. Он перезапущен, только если они отличались.',
   'a member that does not start is rolled back automatically; the old manifest is also in /var/lib/kvorum/manifests-before':
-    'член etcd, который не запустился, откатывается автоматически; прежний манифест есть и в /var/lib/kvorum/manifests-before',
+    'участник etcd, который не запустился, откатывается автоматически; прежний манифест есть и в /var/lib/kvorum/manifests-before',
   '      etcd keeps its new settings.': '      У etcd остаются новые настройки.',
   '{addon} has the settings of the program': 'У {addon} настройки из программы',
   'If its ConfigMap has changed, its Pods were replaced, one at a time.':

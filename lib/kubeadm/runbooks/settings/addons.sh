@@ -90,7 +90,8 @@ metadata:
     kvorum.io/settings: $(yaml_value "$2" '|-')
     kvorum.io/restarting: $(yaml_value "$3" '|-')
 data:
-  $key: $(yaml_value "$1" '|')"
+  $key: $(yaml_value "$1" '|')
+"
 }
 # list_pods [OPTION]: prints `NAME,NODE,READY,RESTARTS` for those that have a node, and are not being deleted.
 list_pods() {

@@ -35,7 +35,8 @@ set_up_coredns() {
   set_up_coredns() {
     corefile=$(kube get configmap coredns --output='jsonpath={.data.Corefile}') &&
       corefile=$(printf '%s\n' "$corefile" | edit_corefile @zones@ '') &&
-      kube patch configmap coredns --type=merge --patch="$(echo 'data:' && echo '  Corefile: |' && printf '%s\n' "$corefile" | sed 's/^/    /')" &&
+      printf '%s\n' "$corefile" | awk 'NR == 1 { print "data:\n  Corefile: |" } { print "    " $0 }' |
+      kube patch configmap coredns --type=merge --patch-file=/dev/stdin &&
       kube scale deployment coredns --replicas=@replicas@
   }
   # The endpoint may not have noticed the API server yet.

@@ -1,0 +1,21 @@
+/** Fields of a KubeProxyConfiguration, each with whether kube-proxy rejects them. */
+export const KUBE_PROXY_SETTINGS: readonly (readonly [fields: object, isRejected: boolean])[] = [
+  [{ mode: 'nftables', conntrack: { maxPerCore: 65536, min: 0, tcpCloseWaitTimeout: '30m' } }, false],
+  [{ conntrack: { maxPerCore: -1 } }, true],
+  [{ conntrack: { maxPerCor: 1 } }, true],
+  [{ conntrack: { udpTimeout: '30' } }, true],
+  [{ nodePortAddresses: ['10.0.0.0/24', 'fd00::/64'] }, false],
+  [{ nodePortAddresses: ['primary'] }, false],
+  [{ nodePortAddresses: ['10.0.0.1'] }, true],
+  [{ clusterCIDR: '10.244.0.0', detectLocalMode: 'ClusterCIDR' }, true],
+  [{ metricsBindAddress: '0.0.0.0', healthzBindAddress: '127.0.0.1:10256' }, false],
+  [{ metricsBindAddress: 'localhost:10249' }, true],
+  [{ healthzBindAddress: '0.0.0.0:70000' }, true],
+  [{ iptables: { minSyncPeriod: '30s', masqueradeBit: 31 } }, false],
+  [{ iptables: { minSyncPeriod: '31s' } }, true],
+  [{ iptables: { masqueradeBit: 32 } }, true],
+  [{ mode: 'nftables', nftables: { minSyncPeriod: '1m', syncPeriod: '10s' } }, true],
+  [{ detectLocalMode: 'BridgeInterface' }, true],
+  [{ detectLocalMode: 'BridgeInterface', detectLocal: { bridgeInterface: 'cni0' } }, false],
+  [{ oomScoreAdj: -1001 }, true],
+];
