@@ -30,7 +30,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'replaces resources': 'Terraform destroys it and creates it again',
   'refused by Terraform': 'refused by Terraform, which would have to destroy it',
   'by hand': 'by hand, in the cloud',
-  manual: 'by hand: no step delivers it',
+  manual: 'by hand',
   'in place': '',
   'adds or removes nodes': 'adds or removes nodes',
   'replaces nodes': 'replaces nodes, one at a time',

@@ -15,7 +15,7 @@ export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   failure: 'errors were found, or the command failed',
   differences:
     '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects; `apply`, `destroy`: changes are left for a person',
-  runbookNeeded: '`plan`: a change needs a runbook',
+  runbookNeeded: '`plan`: a change needs a runbook, or is a setting that you change by hand',
   notAsPlanned: '`status`, `verify`, `apply`, `restore`: a cluster has problems, or differs from the program',
   unknown:
     '`status`, `verify`, `apply`, `restore`: a cluster did not respond; `diff`: no permission to read some objects',

@@ -219,7 +219,7 @@ describe('kvorum accept', () => {
     const lock = adopted(ofKubeadm(), folder());
     const program = ofKubeadm(3, { encryption: 'none' });
     const result = changed(program, lock);
-    expect(accept(lock, result).err).toContain('there is no script for reconfigure-control-plane');
+    expect(accept(lock, result).err).toContain('no step makes the change kubeadm encryption');
     expect(accept(lock, result, '--by-hand', ' ').code).toBe(64);
     expect(accept(lock, result, '--by-hand', 'ticket 42').code).toBe(0);
     expect(readFileSync(lock, 'utf8')).toContain('"byHand": "ticket 42"');

@@ -1,5 +1,5 @@
 /** `oidc` and `files`: what a new cluster gets, and how a running one gets a change. */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, SecretValue } from 'kvorum';
@@ -130,8 +130,10 @@ describe('files with keys are left to the operator', () => {
     [{ files: [{ ...file('service-account-key-file'), revision: 2 }] }, { files: [file('service-account-key-file')] }],
     [{ files: [withoutFlag], extraArgs: { apiServer: { 'service-account-key-file': withoutFlag.path } } }, {}],
   ])('case %#', (to, from) => {
-    const { code, app } = change(to, from);
-    expect([code, existsSync(join(app.kvorumOutdir, RUNBOOK))]).toEqual([3, false]);
+    const result = change(to, from);
+    expect([result.code, delivered(result)]).toEqual([3, [AUTHENTICATION]]);
+    expect(result.text).toContain('--by-hand REASON --only files');
+    expect(result.text).not.toContain('needs a runbook');
   });
 });
 

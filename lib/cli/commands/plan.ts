@@ -201,6 +201,6 @@ function asJson({ name, changes }: ChangedCluster, parts: DividedCluster | undef
 
 function exitCode(changes: readonly Change[]): number {
   if (changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
-  if (runbooksIn(changes).length > 0) return EXIT.runbookNeeded;
+  if (runbooksIn(changes).length > 0 || changes.some(({ effect }) => effect === 'manual')) return EXIT.runbookNeeded;
   return changes.length > 0 ? EXIT.differences : EXIT.ok;
 }

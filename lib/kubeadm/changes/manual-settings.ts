@@ -78,7 +78,7 @@ export function reviseManualRows(rows: readonly DraftRow[], { before, after }: R
     }
     const name = Object.keys(ADVICE).find((one) => property.startsWith(one) && !/^\w/.test(property.slice(one.length)));
     const accept = `kvorum accept --by-hand REASON --only ${name ?? property}`;
-    return { ...rest, effect: 'manual', fix: `${ADVICE[name ?? ''] ?? OF_ANY_CLUSTER}. Then run \`${accept}\`` };
+    return { ...rest, effect: 'manual', note: `${ADVICE[name ?? ''] ?? OF_ANY_CLUSTER}. Then run \`${accept}\`` };
   });
 }
 

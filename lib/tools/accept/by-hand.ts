@@ -57,14 +57,15 @@ export function takeNamedChanges(
   const result = takeChanges(
     records.deployed,
     records.wanted,
-    (row) => named.some((one) => isSameRow(one, row)) || isOfNamedRunbook(row),
+    (row) => named.some((one) => isSameRow(one, row)) || isOfNamedRunbook(row) || row.delivery === 'none',
   );
   if (result.taken.filter((row) => named.some((one) => isSameRow(one, row))).length < named.length) {
     throw new CommandError(
       `${named.map(describeChange).join('; ')} cannot be recorded alone: revert the other changes of ${cluster} in the program until it is`,
     );
   }
-  return result.left.length === 0 ? undefined : result;
+  // As after a journal, the operator is told to apply what the runbook has released.
+  return result.left.every(({ effect }) => effect === 'held back') ? undefined : result;
 }
 
 function isSameRow(a: Row, b: Row): boolean {

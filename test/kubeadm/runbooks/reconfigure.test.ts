@@ -1,7 +1,4 @@
 /** Other settings for a control plane that runs. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-
 import { ClusterApp } from 'kvorum';
 import { AuditPolicy, AuditRule } from 'kvorum/audit';
 import { KubernetesVersion } from 'kvorum/kubeadm';
@@ -72,12 +69,20 @@ test('the runbook delivers a changed audit policy', () => {
   expect(outputOf(app, RUNBOOK)).toMatch(/^policy='[^']*- shop/m);
 });
 
-test.each<readonly [string, Partial<KubeadmProps>]>([
-  ['the encryption of Secrets', { encryption: 'none' }],
-  ['a flag of etcd', { extraArgs: { etcd: { 'quota-backend-bytes': '4294967296' } } }],
-])('%s is left to the operator', (_, props) => {
-  const { code, app } = change(program(props));
-  expect([code, existsSync(join(app.kvorumOutdir, RUNBOOK))]).toEqual([3, false]);
+test('the encryption of Secrets is left to the operator', () => {
+  const { code, text, app } = change(program({ encryption: 'none' }));
+  expect([code, text]).toEqual([3, expect.stringContaining('--only encryption')]);
+  expect(outputOf(app, RUNBOOK)).toMatch(/^configuration='[^']*encryption-provider-config/m);
+});
+
+test('etcd gets its settings before anything is written, one member at a time while all are healthy', () => {
+  const operation = Operation.reconfigureControlPlane({ configuration: CONFIGURATION, includesEtcd: true });
+  const ids = (operation.plan(kubeadmShape(3)) as Plan).steps.map(({ id }) => id);
+  expect(ids.slice(ids.indexOf('members-etcd-master-1'), ids.indexOf('configuration'))).toEqual([
+    ...['master-1', 'master-2', 'master-3'].flatMap((name) => [`members-etcd-${name}`, `etcd-${name}`]),
+    ...['members-etcd', 'disarm'],
+  ]);
+  expect((operation.plan(mastersAlone(3)) as Plan).steps.filter(({ id }) => id.includes('etcd'))).toEqual([]);
 });
 
 test('an upgrade comes first, and the settings keep the running version', () => {

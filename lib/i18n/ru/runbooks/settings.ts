@@ -35,6 +35,8 @@ export const SETTINGS: RunbookCatalogue = {
     '%s отличается от принятой программы: %s. Примените настройки программы: %s',
   'the kubelet differs from the accepted program in: %s. If the plan has no change for this host, correct /var/lib/kubelet/kubeadm-flags.env there, and restart the kubelet. Otherwise run: %s':
     'kubelet отличается от принятой программы: %s. Если в плане нет изменений для этого хоста, исправьте на нём /var/lib/kubelet/kubeadm-flags.env и перезапустите kubelet. Иначе выполните: %s',
+  'kube-proxy has not restarted since its ConfigMap changed, so it may have other settings than the program. Replace its Pod: %s':
+    'kube-proxy не перезапускался после изменения своего ConfigMap, поэтому его настройки могут отличаться от программы. Замените его под: %s',
   'the manifest of %s was edited by hand, and has the settings of the program. Accept it: %s':
     'манифест %s изменён вручную и содержит настройки программы. Примите его: %s',
 };

@@ -81,16 +81,16 @@ do_configure_addon() {
   on "$1" << 'HOST'
 # @stop_after_rollback@
 # @plan@
-# write_addon TEXT NAMES IS_RESTARTING
+# write_addon NAMES IS_RESTARTING [TEXT]
 write_addon() {
   yaml_value() { if [ -z "$1" ]; then echo null; else echo "$2" && printf '%s\n' "$1" | sed 's/^/      /'; fi; }
   kubectl -n kube-system patch configmap "$addon" --type=merge --patch="
 metadata:
   annotations:
-    kvorum.io/settings: $(yaml_value "$2" '|-')
-    kvorum.io/restarting: $(yaml_value "$3" '|-')
-data:
-  $key: $(yaml_value "$1" '|')
+    kvorum.io/settings: $(yaml_value "$1" '|-')
+    kvorum.io/restarting: $(yaml_value "$2" '|-')
+${3+data:
+  $key: $(yaml_value "$3" '|')}
 "
 }
 # list_pods [OPTION]: prints `NAME,NODE,READY,RESTARTS` for those that have a node, and are not being deleted.
@@ -111,7 +111,8 @@ wait_for_pods() {
   done
   return 1
 }
-# A rollout would wait forever for a node that is down. The Pod there reads the new settings when it starts again.
+# A rollout would wait forever for a node that is down. The Pod there reads the new settings when it starts again, and
+# status.sh reports one that has not.
 replace_pods() {
   local count=0 goal
   while IFS=, read -r pod node _; do
@@ -131,17 +132,16 @@ if [ -n "$differences$is_restarting" ]; then
   if [[ -z $is_restarting || ! -s $saved ]]; then printf '%s\n' "$live" > "$saved"; fi
   ready_nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]} {.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}')
   old_pods=$(list_pods)
-  write_addon "$planned" "$names" yes
+  write_addon "$names" yes "$planned"
   if ! replace_pods; then
     new_pods=$(list_new_pods | cut -d , -f 1)
     for pod in $new_pods; do kubectl -n kube-system logs "$pod" --tail=20 || true; done > "/var/lib/kvorum/failed-$addon.log" 2>&1
-    write_addon "$(< "$saved")" "$written" "$is_restarting"
+    write_addon "$written" "$is_restarting" "$(< "$saved")"
     for pod in $new_pods; do kubectl -n kube-system delete pod "$pod" --ignore-not-found --timeout=2m; done
     fail_permanently "a Pod of $addon did not start with the new settings. They were rolled back. Its log is in /var/lib/kvorum/failed-$addon.log on $host"
   fi
-  live=$planned
 fi
-write_addon "$live" "$names" ''
+write_addon "$names" ''
 if [ -n "$wanted_replicas" ]; then kubectl -n kube-system scale deployment coredns --replicas="$wanted_replicas"; fi
 HOST
 }

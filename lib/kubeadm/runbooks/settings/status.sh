@@ -39,6 +39,13 @@ ask_for_kubelet() {
   fi
 }
 
+# Lines for every node. kube-proxy reads its configuration only when it starts, and the kubelet moves this link with each change.
+ask_for_kube_proxy() {
+  if pid=$(pgrep -o -x kube-proxy) && changed=$(stat -c %Y "/proc/$pid/root/var/lib/kube-proxy/..data") && running=$(ps -o etimes= -p "$pid"); then
+    if ((running > $(date +%s) - changed + 5)); then echo 'kube-proxy-outdated yes'; fi
+  fi
+}
+
 check() {
   # setting_names HOST KEY
   setting_names() { lines_of "$1" "$2" | sed 's/: / /' | paste -s -d , - | sed 's/,/, /g'; }
@@ -77,6 +84,10 @@ check() {
   }
   check_settings
   for host in $masters $workers; do
+    if [[ -n ${answers[$host kube-proxy-outdated]-} && -z $lock_holder$unfinished ]]; then
+      found kube-proxy-outdated "$RANK_DIFFERENCE" note "$host" 'kube-proxy has not restarted since its ConfigMap changed, so it may have other settings than the program. Replace its Pod: %s' \
+        "$(kubectl_command "-n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=$host")"
+    fi
     names=$(setting_names "$host" settings-of-kubelet)
     if [ -n "$names" ]; then
       found kubelet-flags-differ "$RANK_LATENT" @severity@ "$host" 'the kubelet differs from the accepted program in: %s. If the plan has no change for this host, correct /var/lib/kubelet/kubeadm-flags.env there, and restart the kubelet. Otherwise run: %s' "$names" "$(as_command 'npx kvorum apply')"

@@ -40,9 +40,11 @@ export function withSettingsCheck(
       wanted_configuration: wanted.configuration === accepted.configuration ? '' : wanted.configuration.trimEnd(),
       kubelet_flags: accepted.kubeletFlags.join('\n'),
     },
-    ...(accepted.kubeletFlags.length > 0 && {
-      workerQuestions: `${BASH.lines('ask_for_kubelet')}\n${status.workerQuestions ?? ''}`,
-    }),
+    workerQuestions: [
+      ...(accepted.kubeletFlags.length > 0 ? [BASH.lines('ask_for_kubelet')] : []),
+      ...(Object.keys(accepted.addons.kubeProxy ?? {}).length > 0 ? [BASH.lines('ask_for_kube_proxy')] : []),
+      status.workerQuestions ?? '',
+    ].join('\n'),
     questions: `${questions}\n${status.questions}`,
     afterwards: `${status.afterwards}\n${verdicts}`,
   };

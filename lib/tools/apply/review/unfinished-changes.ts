@@ -19,7 +19,7 @@ import { runbookTask, tasksOf } from '../tasks/tasks';
 import type { Preparation } from './preparation';
 
 /** The findings about manual edits of the control plane that nobody has accepted. */
-const EDITS = ['control-plane-differs', 'kubeadm-config-differs'];
+const EDITS = ['control-plane-differs', 'kubeadm-config-differs', 'addon-settings-differ'];
 
 function rulesOf({ wanted }: ClusterOutput): InterruptionRules | undefined {
   return firstResult(PLATFORMS, (platform) => platform.interruptions?.(wanted));
