@@ -3,8 +3,10 @@ import { quoteBashWord, singleQuote } from '../core/output/bash-word';
 import { defineFail, prelude } from '../core/output/prelude';
 import type { MachineSetup } from '../machine/config/machine-os';
 import { CORDON_FUNCTIONS } from '../runbooks/cordons';
+import { APPLY_LOCK } from '../runbooks/script/apply-lock';
 import { SSH_FUNCTIONS } from '../runbooks/script/ssh';
 import { GROW_ETCD_DISK } from '../runbooks/steps/etcd-disk';
+import { ASSUMED_ZONES_FILE } from '../topology/assumed-zones';
 import { STACK_DIGEST_FILE, STACK_LIST_FILE } from '../topology/stack-list';
 import type { ClusterStack } from './cluster-stacks';
 import source from './scripts/apply.sh';
@@ -49,6 +51,8 @@ export interface CloudFacts {
   readonly apiBalancer: string | undefined;
   /** The command that starts a machine, without its ID. */
   readonly startCommand: string;
+  /** The zones that a cluster got by default up to 0.5.0, as they are written in a program. */
+  readonly formerZones: string;
   /** Whether the masters accept SSH at public addresses. */
   readonly hasGateways: boolean;
 }
@@ -84,6 +88,8 @@ export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster
     cluster: quoteBashWord(name),
     stack_list: STACK_LIST_FILE,
     stack_digest: STACK_DIGEST_FILE,
+    assumed_zones: ASSUMED_ZONES_FILE,
+    former_zones: cloud.formerZones,
     cloud_folder: quoteBashWord(cloud.folderId ?? ''),
     named_types: cloud.namedTypes.join('|'),
     rule: cloud.ruleType,
@@ -105,6 +111,7 @@ export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster
     defineFail({ prefix: 'apply.sh: ' }),
     prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress', 'show_path', 'is_same_ca'),
     SSH_FUNCTIONS,
+    APPLY_LOCK,
     ...[terraform, state, masters, workers, eraseConfigs, destroy].map((part) => withValues(part.trimEnd(), values)),
   ];
   return withValues(source, { ...values, includes: includes.join('\n\n') });

@@ -8,6 +8,7 @@ import { LbNetworkLoadBalancer } from './bindings/lb-network-load-balancer';
 import { VpcNetwork } from './bindings/vpc/vpc-network';
 import { VpcSecurityGroup } from './bindings/vpc/vpc-security-group';
 import { VpcSecurityGroupRule } from './bindings/vpc/vpc-security-group-rule';
+import { formatZones, UNNAMED_ZONES } from './facts/zones';
 import type { YandexCloudProps } from './yandex-cloud-props';
 
 /** What the scripts need to know about a cluster in Yandex Cloud. */
@@ -24,6 +25,7 @@ export function cloudFacts(cluster: string, { folderId, masters, publicApi }: Ya
     apiBalancer:
       publicApi === true ? `${LbNetworkLoadBalancer.tfResourceType}.${toStateId(`${cluster}-api`)}` : undefined,
     startCommand: 'yc compute instance start --id',
+    formerZones: formatZones(UNNAMED_ZONES),
     hasGateways: (masters.publicAddresses ?? false) !== false,
   };
 }

@@ -17,7 +17,7 @@ case "\${*:2}" in
     echo "a key \${*:7}" > "$stack/kvorum.tfplan"
     [ -e "$stack/unchanged" ] || exit 2
     ;;
-  'plan -input=false -no-color -refresh-only -out=kvorum-refresh.tfplan')
+  'plan -input=false -no-color -refresh-only -lock=false -out=kvorum-refresh.tfplan')
     [ -e "$stack/ready" ] && echo 'a key' > "$stack/kvorum-refresh.tfplan"
     ;;
   'show -json kvorum.tfplan' | 'show -json kvorum-refresh.tfplan')
@@ -102,6 +102,7 @@ const CLOUD: CloudFacts = {
   ruleType: 'yandex_vpc_security_group_rule',
   apiBalancer: undefined,
   startCommand: 'yc compute instance start --id',
+  formerZones: "['a', 'b']",
   hasGateways: false,
 };
 

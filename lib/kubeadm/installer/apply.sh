@@ -5,6 +5,7 @@
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
+# Like `kvorum apply`, it locks the masters against other runs.
 # You can interrupt it and run it again. Hosts without an installer are only checked and joined.
 # A worker that does not answer is skipped, unless you name it or create the cluster. The exit code is then 1.
 #
@@ -139,11 +140,15 @@ show_updates() {
 }
 
 apply() {
-  local host used=() members=() new=() changed=() verdict='Checks passed. '
+  local host used=() reachable=() members=() new=() changed=() verdict='Checks passed. '
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
   verify_host_keys "${used[@]}"
+  for host in "${masters[@]}"; do
+    if succeeded connect "$host"; then reachable+=("${address[$host]}"); fi
+  done
+  $only_check || lock_like_apply "${reachable[@]}"
   inspect_hosts "${used[@]}"
   skip_silent_workers
   for host in "${used[@]}"; do

@@ -2,6 +2,7 @@
 
 # Installations have no time limit, but checks do.
 in_time=()
+lock_options=(-o StrictHostKeyChecking=yes)
 
 # on HOST ARGUMENT...: runs the bash script on standard input as root.
 on() {

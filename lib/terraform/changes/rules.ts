@@ -7,6 +7,9 @@ import type { DraftRow } from '../../changes/target';
 const STATE_MOVES =
   'if the state moves, run `terraform init -migrate-state` first: otherwise all resources are created again';
 
+/** The setting with which Terraform locks a state in a bucket. */
+export const STATE_LOCK = 'backend.s3.use_lockfile';
+
 const STACK_REMAINS = 'nothing destroys the resources of a stack that is no longer written';
 
 /** How Terraform reacts to changes. */
@@ -22,8 +25,10 @@ export const TERRAFORM_RULES = {
         ? { effect: 'refused by Terraform' }
         : { effect: 'in place', note: 'the disk grows while its machine runs' },
   },
-  editEffect: (key, property) =>
-    kindOf(key) === SETTINGS && property?.startsWith('backend.') === true ? { note: STATE_MOVES } : undefined,
+  editEffect: (key, property) => {
+    if (kindOf(key) !== SETTINGS || property?.startsWith('backend.') !== true) return undefined;
+    return { note: property === STATE_LOCK ? 'the state stays where it is' : STATE_MOVES };
+  },
   delivery,
 } satisfies PlatformRules;
 

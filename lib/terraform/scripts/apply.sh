@@ -22,7 +22,7 @@
 #   KVORUM_LIMIT    how many seconds to wait for an API server, a drain or a node (default: 900)
 #   KVORUM_STACKS   the folder of the stacks (default: cdktf.out/stacks of the program)
 #
-# The state is not locked. This script excludes other runs in the same checkout, and `kvorum apply` those on other machines.
+# It excludes other runs in the same checkout. Like `kvorum apply`, it also locks the masters over SSH against runs on other machines.
 set -euo pipefail
 # Plans and states hold the configs of the machines, with the keys of the cluster.
 umask 077
@@ -134,6 +134,7 @@ apply_stack() {
 apply_selected() {
   # All states are checked before the first one is changed.
   in_each_stack prepare_stack "${selected[@]}"
+  lock_masters
   if [ -n "$erase" ]; then
     in_each_stack erase_configs "${selected[@]}"
     return

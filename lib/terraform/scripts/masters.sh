@@ -5,6 +5,22 @@ connect_seconds=5
 # Why the last check of an API server could not be made. Empty if it was made.
 silence=''
 
+# lock_masters: a runbook may be waiting for --replace while `kvorum apply` has the locks, and KVORUM_REACH means that there is no SSH.
+lock_masters() {
+  local row id address hosts locked existing=()
+  [[ $mode = apply && -z $replace${KVORUM_RUN_FOLDER-} && ${#reach[@]} = 0 && -n $(command -v "${ssh[0]}") ]] || return 0
+  for row in "${stacks[@]}"; do
+    read -r id address _ _ hosts <<< "$row"
+    if [ "$address" = - ] || ! has_machine "$id"; then continue; fi
+    # The way to a master leads through its public address.
+    if [[ -n $has_routes && -z $(list_saved_machines) ]]; then in_each_stack refresh_stack "$row"; fi
+    existing+=("${address%%,*}")
+  done
+  [ ${#existing[@]} != 0 ] || return 0
+  lock_like_apply "${existing[@]}"
+  [ -n "$locked" ] || echo 'warning: no master could be locked over SSH, so a run on another machine is not excluded' >&2
+}
+
 # is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
 is_ready() {
   local one

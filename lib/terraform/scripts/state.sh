@@ -35,6 +35,7 @@ prepare_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   require_own_state
   require_kept_state
+  require_assumed_zones
 }
 
 # require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
@@ -43,6 +44,15 @@ require_kept_state() {
   [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
   fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
     "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
+}
+
+# require_assumed_zones: without a lock, the program has the zones of a new cluster. Its state may be that of an older one.
+require_assumed_zones() {
+  local others
+  [[ -e $here/@assumed_zones@ && $mode =~ ^(apply|plan|check|open-access)$ ]] || return 0
+  others=$(grep '^@type@ ' <<< "$resources" | grep -o '"zone":"[^"]*"' | cut -d '"' -f 4 | grep -vxFf "$here/@assumed_zones@") || return 0
+  fail "the state of $id has a machine in ${others%%$'\n'*}, but the program sets no zones, and the lock does not have $cluster." \
+    "Nothing was changed. Set its zones in the program. If kvorum 0.5.0 or earlier has created it without any, they are: zones: @former_zones@"
 }
 
 # require_current_stacks: `cdk8s synth` writes this script but not the stacks, and `cdktf synth` only the stacks.
@@ -68,12 +78,12 @@ require_own_state() {
     "$cluster${cloud_folder:+ in the folder $cloud_folder}. Nothing was changed. Give this program its own keys in \`backend\`, or correct its folder"
 }
 
-# refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state.
+# refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state, so it needs no lock.
 refresh_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   if grep -q '^@type@ ' <<< "$resources"; then
     planned=yes
-    in_stack "$id" plan -input=false -no-color -refresh-only -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
+    in_stack "$id" plan -input=false -no-color -refresh-only -lock=false -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
     resources=$(read_prior_state "$refresh_plan") || fail "the plan of $id cannot be read"
     rm -f "$folder/$id/$refresh_plan"
   fi

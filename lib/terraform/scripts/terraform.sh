@@ -44,13 +44,22 @@ in_stack() {
 # init_stack ID: git ignores the stacks, so their provider lock file is kept in the project's folder. The newer copy wins: that of
 # a colleague's commit, or that of the operator's own `terraform init -upgrade` in a stack.
 init_stack() {
-  local own=$folder/$1/$provider_lock kept=$project$provider_lock
+  local own=$folder/$1/$provider_lock kept=$project$provider_lock options=()
   if [[ -z ${KVORUM_STACKS-} && $kept -nt $own ]]; then cp -p "$kept" "$own"; fi
-  in_stack "$1" init -input=false -no-color > /dev/null || return 1
+  if changes_state_lock "$1"; then options=(-reconfigure); fi
+  in_stack "$1" init -input=false -no-color ${options[@]+"${options[@]}"} > /dev/null || return 1
   if [[ -z ${KVORUM_STACKS-} && $own -nt $kept ]] && ! cmp -s "$own" "$kept" && has_all_providers "$own" "$kept"; then
     cp -p "$own" "$kept" && chmod 644 "$kept"
     echo "Commit $(cd "$project" && pwd)/$provider_lock: it pins the version of the provider." >&2
   fi
+}
+
+# changes_state_lock ID: whether the stack's state stays where it is, and gets or loses its lock. Terraform would ask to migrate it.
+changes_state_lock() {
+  local used=$folder/$1/.terraform/terraform.tfstate wanted=$folder/$1/cdk.tf.json line
+  [[ -e $used && $(grep -c '"use_lockfile": true' "$used") != "$(grep -c '"use_lockfile": true' "$wanted")" ]] || return 1
+  grep -q '"type": "s3"' "$used" || return 1
+  while read -r line; do grep -qF "${line%,}" "$wanted" || return 1; done < <(grep -E '^ *"(bucket|key|s3)": "' "$used")
 }
 
 # has_all_providers FILE OTHER_FILE: Terraform removes the providers that one stack does not use, but another one may.

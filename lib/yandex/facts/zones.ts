@@ -14,12 +14,12 @@ export const YANDEX_ZONES: readonly YandexZone[] = [
 export const FULL_ZONE: YandexZone = 'ru-central1-b';
 
 /**
- * The default zones. One of them accepts no new machines, but the list must not change: the masters of a running
- * cluster would move and lose their disks.
+ * The zones of a `YandexNetwork` without `zones`, and of a cluster whose lock has none. One of them accepts no new
+ * machines, but the list must not change: running machines would move and lose their disks.
  */
 export const UNNAMED_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'];
 
-/** Three zones for a new cluster. */
+/** The default zones of a new cluster. */
 export const NEW_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'];
 
 /**
@@ -29,11 +29,12 @@ export const NEW_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-d
  */
 export function zonesFix(fresh: readonly string[]): string {
   return (
-    `set zones: ${formatZones(fresh)}. If the cluster runs, run \`kvorum accept\` before that: a runbook then moves the ` +
-    'machines that have to leave'
+    `set zones: ${formatZones(fresh)}. If the cluster runs but is not in the lock, first acknowledge this, and run ` +
+    '`kvorum accept --adopt`. With other zones, a runbook then moves the machines that have to leave'
   );
 }
 
-function formatZones(zones: readonly string[]): string {
+/** Formats zones as they are written in a program. */
+export function formatZones(zones: readonly string[]): string {
   return `[${zones.map((zone) => `'${zone}'`).join(', ')}]`;
 }

@@ -363,6 +363,14 @@ describe('members', () => {
     expect(apply('steady', MEMBERS)).toMatchObject({ status: 1, steps });
   });
 
+  it('are left alone while another apply has locked a master', () => {
+    differ('w1', HAPROXY);
+    writeFileSync(onHost('m2', 'applied'), '');
+    const stderr = expect.stringContaining('is running: process 7 on laptop has locked 10.77.0.12');
+    expect(apply('steady', MEMBERS)).toMatchObject({ status: 1, steps: '', stderr });
+    expect(apply('steady', MEMBERS, '--check')).toMatchObject({ status: 0 });
+  });
+
   it('are left alone while a runbook holds the lock', () => {
     differ('w1', HAPROXY);
     writeFileSync(onHost('m3', 'busy'), '');

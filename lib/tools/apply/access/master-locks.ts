@@ -16,7 +16,7 @@ const ORPHAN_MS = 30 * 60_000;
 export type MasterStates = ReadonlyMap<string, MasterState>;
 
 /**
- * Keeps other runs of `kvorum apply` away, from any machine, with a lock on each master. Unlike a Lease, it works before
+ * Keeps other runs of `kvorum apply` and apply.sh away, from any machine, with a lock on each master. Unlike a Lease, it works before
  * the API exists and while it is down, and a killed run frees it at once.
  */
 export class MasterLocks {
