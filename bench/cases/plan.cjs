@@ -8,6 +8,7 @@ const [count, which] = process.argv.slice(2);
 const build = resolve(__dirname, '../../build');
 const program = (tier) => `
 const { ClusterApp, ExistingHosts, MultiMasterCluster } = require(${JSON.stringify(build)});
+const { Cni, Deckhouse } = require(${JSON.stringify(resolve(build, 'deckhouse'))});
 const app = new ClusterApp();
 for (let i = 0; i < ${Number(count)}; i++) {
   const hosts = (name, first, length) =>
@@ -15,6 +16,7 @@ for (let i = 0; i < ${Number(count)}; i++) {
   new MultiMasterCluster(app, 'cluster-' + i, {
     replicas: 3,
     runbooks: false,
+    distribution: new Deckhouse({ cni: Cni.cilium() }),
     infrastructure: new ExistingHosts({
       masters: hosts('master-', 10, 3),
       workers: hosts('worker-', 20, 7),

@@ -16,6 +16,7 @@ import { SecretValue } from '../core/secrets/secret-value';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
+import { ASSUMED_ZONES_FILE } from '../topology/assumed-zones';
 import { membersOf } from '../topology/cluster-mark';
 import { ROUTES_FILE } from '../topology/machine-list';
 import { isLoginFile } from './login';
@@ -120,6 +121,7 @@ export function digestsOfFiles(
     'BOOT.md',
     'mark-nodes.sh',
     ROUTES_FILE,
+    ASSUMED_ZONES_FILE,
     'shape.json',
     'plan.json',
     'keys.json',

@@ -13,6 +13,7 @@ import type { KeepalivedEndpointProps } from '../../lib/balancer';
 import { HostsEntries, MachineOs } from '../../lib/machine';
 import type { IMachinePart } from '../../lib/machine';
 import { ToyKubeadm } from '../cluster/lab';
+import { asRunning } from '../deckhouse/running';
 import { refusals } from '../support/errors';
 import { found } from '../support/findings';
 import { freshFolder, pathsBelow, textsBelow } from '../support/folders';
@@ -78,7 +79,9 @@ describe('KeepalivedEndpoint', () => {
     const at = (name: string): string => join(folder(), name);
     const app = new ClusterApp({ outdir: at('dist'), kvorumOutdir: at('kvorum.out') });
     const infrastructure = new ExistingHosts({ masters });
-    const cluster = new MultiMasterCluster(app, 'prod', { replicas: 3, infrastructure, endpoint: onServers() });
+    const cluster = asRunning(
+      new MultiMasterCluster(app, 'prod', { replicas: 3, infrastructure, endpoint: onServers() }),
+    );
     app.synth();
     expect(pathsBelow(at('kvorum.out/prod/hosts')).filter((path) => path.includes('.'))).toEqual(
       ['node3', 'node4', 'node5'].flatMap((host) =>
@@ -92,7 +95,7 @@ describe('KeepalivedEndpoint', () => {
   it('keeps the name of the cluster inside of its comment', () => {
     const app = new ClusterApp();
     const infrastructure = new ExistingHosts({ masters });
-    new MultiMasterCluster(app, 'a\u202eb', { replicas: 3, infrastructure, endpoint: onServers() });
+    asRunning(new MultiMasterCluster(app, 'a\u202eb', { replicas: 3, infrastructure, endpoint: onServers() }));
     const files = app.node.findAll().filter((one): one is OutputFile => OutputFile.isOutputFile(one));
     const script = files.find(({ path }) => path.endsWith('node3/install.sh'))!;
     expect(String(script._produce())).toContain('# The balancer of the cluster a\\u202eb on the host node3');

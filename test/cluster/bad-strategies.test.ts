@@ -3,6 +3,7 @@ import { ClusterApp, ExistingHosts, HostAddress, MultiMasterCluster, SecretValue
 import { Hostname, MachineOs } from 'kvorum/machine';
 import { ControlPlaneManager, Deckhouse, DeckhouseRelease, DhctlConfiguration, GlobalSettings } from 'kvorum/deckhouse';
 
+import { asRunning } from '../deckhouse/running';
 import { errorsOf, refusals } from '../support/errors';
 
 // What a program in plain JavaScript can hand to a cluster: misspelt props, values of other types, strategies that do not
@@ -10,7 +11,7 @@ import { errorsOf, refusals } from '../support/errors';
 
 const release = DeckhouseRelease.V1_76;
 const cluster = (props: object, app = new App()) =>
-  new MultiMasterCluster(app, 'prod', { replicas: 3, ...props } as never);
+  asRunning(new MultiMasterCluster(app, 'prod', { replicas: 3, ...props } as never));
 const said = (props: object): string[] => refusals(() => cluster(props));
 
 describe('props', () => {

@@ -1,7 +1,7 @@
 /** What cannot work is an error. Some problems are errors only before a cluster runs, or only afterwards. */
 import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
-import { Deckhouse, DeckhouseRelease, ModuleConfig } from 'kvorum/deckhouse';
+import { Cni, Deckhouse, DeckhouseRelease, ModuleConfig } from 'kvorum/deckhouse';
 import { MachineConfig, MachineOs } from 'kvorum/machine';
 
 import { collectFindings } from '../../lib/core';
@@ -65,6 +65,8 @@ describe.each<[string, (app: ClusterApp, hasProblem: boolean) => void]>([
       const network = { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' };
       const distribution = new Deckhouse({
         release: DeckhouseRelease.V1_78,
+        cni: Cni.cilium(),
+        masters: { schedulable: true },
         controlPlaneManager: { network },
         ...(hasProblem && { install: { podSubnetCIDR: network.podSubnetCIDR } }),
       });

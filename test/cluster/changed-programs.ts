@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { globSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp, KvorumError } from 'kvorum';
@@ -23,6 +23,8 @@ export function adopted(program: Program, folder: string): string {
   const app = ClusterApp.forTesting();
   program(app);
   app.synth();
+  // The cluster was created from this output, so it has the zones that the output assumes.
+  for (const file of globSync('**/assumed-zones.txt', { cwd: app.kvorumOutdir })) rmSync(join(app.kvorumOutdir, file));
   const lock = join(folder, 'kvorum.lock.json');
   expect(kvorum('accept', '--adopt', '--lock', lock, '--output', app.kvorumOutdir)).toMatchObject({ code: 0 });
   return lock;

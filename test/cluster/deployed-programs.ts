@@ -9,6 +9,7 @@ import type {
 import { Deckhouse, DeckhouseRelease, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
+import { asRunning } from '../deckhouse/running';
 import { hosts, kubeadm, lab } from '../kubeadm/clusters';
 import type { Program } from './changed-programs';
 
@@ -35,6 +36,8 @@ export interface OnHosts {
   readonly cluster?: Partial<MultiMasterClusterProps>;
   readonly id?: string;
   readonly privateKey?: SecretValue;
+  /** Whether the rules for an installation apply. */
+  readonly isNew?: boolean;
 }
 
 const ssh = { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') };
@@ -67,6 +70,7 @@ export function onHosts(wish: OnHosts = {}): Program {
       }),
       ...wish.cluster,
     });
+    if (wish.isNew !== true) asRunning(cluster);
     if (group !== false) cluster.deckhouse.addNodeGroup('database', group);
   };
 }
@@ -81,6 +85,8 @@ export interface InCloud {
   readonly release?: string;
   readonly minPerZone?: number;
   readonly maxSurgePerZone?: number;
+  /** Whether the rules for an installation apply. */
+  readonly isNew?: boolean;
   readonly deckhouse?: DeckhouseProps;
 }
 
@@ -111,6 +117,7 @@ export function inCloud(wish: InCloud = {}): Program {
         ...wish.cloud,
       }),
     });
+    if (wish.isNew !== true) asRunning(cluster);
     const classes = ['worker', 'larger'].map(
       (name) =>
         new YandexInstanceClass(cluster, `${name}-class`, {

@@ -13,6 +13,7 @@ import { stderrOf } from '../support/stderr';
 
 const folder = freshFolder();
 const cni = Cni.cilium();
+const masters = { schedulable: true };
 const hosts = (...addresses: readonly string[]) =>
   new ExistingHosts({ masters: addresses.map((address, i) => ({ name: `m${i}`, address })) });
 
@@ -23,7 +24,7 @@ function cluster(
 ) {
   return new MultiMasterCluster(app, 'prod', {
     replicas: 1,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni, ...deckhouse }),
+    distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni, masters, ...deckhouse }),
     infrastructure: hosts('10.0.0.10'),
     ...props,
   });
@@ -35,7 +36,7 @@ const internalNetworkCIDRs = ['10.0.0.0/24'];
 const PROGRAMS: Readonly<Record<string, (app: ClusterApp) => unknown>> = {
   KV2506: (app) => {
     cluster(app);
-    const distribution = new Deckhouse({ release: DeckhouseRelease.V1_77, cni });
+    const distribution = new Deckhouse({ release: DeckhouseRelease.V1_77, cni, masters });
     new MultiMasterCluster(app, 'other', { replicas: 1, distribution, infrastructure: hosts('10.0.0.10') });
   },
   KV3415: (app) => {
@@ -71,7 +72,7 @@ const PROGRAMS: Readonly<Record<string, (app: ClusterApp) => unknown>> = {
     }),
 };
 
-const ERRORS = ['KV3426', 'KV3510', 'KV3512', 'KV3513', 'KV4528'];
+const ERRORS = ['KV3426', 'KV3510', 'KV3512', 'KV3513', 'KV3721', 'KV4528'];
 const WARNINGS = Object.keys(PROGRAMS).filter((code) => !ERRORS.includes(code));
 
 function appOf(code: string): ClusterApp {
@@ -93,7 +94,7 @@ it.each(WARNINGS)('%s is a warning, and the program is written', (code) => {
 });
 
 it("a host's zone can be any string on Deckhouse, which does not use it as a label", () => {
-  const masters = [{ name: 'm0', address: '10.0.0.10', zone: 'DC 1 / row 3' }];
-  const made = cluster(ClusterApp.forTesting(), { infrastructure: new ExistingHosts({ masters }) });
+  const inRow = [{ name: 'm0', address: '10.0.0.10', zone: 'DC 1 / row 3' }];
+  const made = cluster(ClusterApp.forTesting(), { infrastructure: new ExistingHosts({ masters: inRow }) });
   expect(made.hosts.hosts[0]).toMatchObject({ zone: 'DC 1 / row 3', bootstrapped: true });
 });

@@ -7,6 +7,7 @@ import { ClusterApp, ExistingHosts, MultiMasterCluster, OutputFile, SecretValue 
 import { describeUnreachable, MasterLocks } from '../../lib/tools/apply/access/master-locks';
 import { RunLog } from '../../lib/tools/apply/run-log';
 import { sshCommand } from '../../lib/tools/system/ssh';
+import { asRunning } from '../deckhouse/running';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { errorsOf } from '../support/errors';
 import { foundOf } from '../support/findings';
@@ -20,7 +21,7 @@ const ssh = { user: 'deployer', privateKey: SecretValue.fromEnv('SSH_KEY') };
 function deckhouse(login?: ClusterLogin, hosts: Partial<ExistingHostsProps> = {}): ClusterApp {
   const app = ClusterApp.forTesting({ kvorumOutdir: folder() });
   const infrastructure = new ExistingHosts({ masters, ssh, ...hosts });
-  new MultiMasterCluster(app, 'prod', { replicas: 3, infrastructure, ...(login && { login }) });
+  asRunning(new MultiMasterCluster(app, 'prod', { replicas: 3, infrastructure, ...(login && { login }) }));
   return app;
 }
 

@@ -9,6 +9,7 @@ import { AuditPolicy } from 'kvorum/audit';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 
+import { asRunning } from '../deckhouse/running';
 import { typeFaults } from '../docs/compile';
 import { errorOf } from '../support/errors';
 import { freshFolder } from '../support/folders';
@@ -33,12 +34,14 @@ function cluster({ hosts, deckhouse, cluster: others, app }: Base = {}): MultiMa
   writeFileSync(key, generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }));
   const infrastructure = { masters: MASTERS, ssh: ssh(SecretValue.fromFile(key)), ...hosts } as ExistingHostsProps;
   const distribution = { release: DeckhouseRelease.V1_76, ...deckhouse } as DeckhouseProps;
-  return new MultiMasterCluster(app ?? new ClusterApp({ outdir: join(folder(), 'dist') }), 'prod', {
-    replicas: 3,
-    infrastructure: new ExistingHosts(infrastructure),
-    distribution: new Deckhouse(distribution),
-    ...others,
-  });
+  return asRunning(
+    new MultiMasterCluster(app ?? new ClusterApp({ outdir: join(folder(), 'dist') }), 'prod', {
+      replicas: 3,
+      infrastructure: new ExistingHosts(infrastructure),
+      distribution: new Deckhouse(distribution),
+      ...others,
+    }),
+  );
 }
 
 const synth = (base: Base): void => (cluster(base).node.root as App).synth();

@@ -2,6 +2,7 @@ import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease, DhctlYandexCloud } from 'kvorum/deckhouse';
 
+import { asRunning } from '../deckhouse/running';
 import { errorsOf, refusalsWithPath } from '../support/errors';
 import { manifestOf, manifestsOf } from '../support/manifests';
 import { silentStderr, stderrOf } from '../support/stderr';
@@ -171,20 +172,22 @@ describe('existing hosts', () => {
 
 describe('Yandex Cloud with dhctl', () => {
   const make = (app: App, masters: object = {}, arbiter?: object): MultiMasterCluster =>
-    new MultiMasterCluster(app, 'prod', {
-      replicas: arbiter === undefined ? 3 : '2+arbiter',
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
-      infrastructure: new DhctlYandexCloud({
-        cloudID: 'cloud',
-        folderID: 'folder',
-        serviceAccountJSON: SecretValue.fromEnv('YC_KEY'),
-        sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt',
-        layout: 'Standard',
-        nodeNetworkCIDR: '10.0.0.0/22',
-        masters: { instanceClass: { cores: 4, memory: 8192, imageID: 'image' }, ...masters },
-        ...(arbiter === undefined ? {} : { arbiter: arbiter as never }),
+    asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas: arbiter === undefined ? 3 : '2+arbiter',
+        distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+        infrastructure: new DhctlYandexCloud({
+          cloudID: 'cloud',
+          folderID: 'folder',
+          serviceAccountJSON: SecretValue.fromEnv('YC_KEY'),
+          sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt',
+          layout: 'Standard',
+          nodeNetworkCIDR: '10.0.0.0/22',
+          masters: { instanceClass: { cores: 4, memory: 8192, imageID: 'image' }, ...masters },
+          ...(arbiter === undefined ? {} : { arbiter: arbiter as never }),
+        }),
       }),
-    });
+    );
 
   it('dhctl creates as many masters as replicas specifies', () => {
     const app = ClusterApp.forTesting();

@@ -3,24 +3,27 @@ import { Construct } from 'constructs';
 import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 
+import { asRunning } from '../deckhouse/running';
 import { errorsOf } from '../support/errors';
 import { findingsOf, found } from '../support/findings';
 import { silentStderr } from '../support/stderr';
 
 const ssh = { user: 'ops', privateKey: SecretValue.fromEnv('SSH_KEY') };
 const cluster = (scope: Construct, id: string, net: number, name = `${id}-${net}-`): MultiMasterCluster => {
-  const made = new MultiMasterCluster(scope, id, {
-    replicas: 3,
-    distribution: new Deckhouse({
-      release: DeckhouseRelease.V1_76,
-      cni: Cni.cilium(),
-      deckhouse: { releaseChannel: 'Stable' },
+  const made = asRunning(
+    new MultiMasterCluster(scope, id, {
+      replicas: 3,
+      distribution: new Deckhouse({
+        release: DeckhouseRelease.V1_76,
+        cni: Cni.cilium(),
+        deckhouse: { releaseChannel: 'Stable' },
+      }),
+      infrastructure: new ExistingHosts({
+        masters: [1, 2, 3].map((i) => ({ name: `${name}${i}`, address: `10.${net}.0.${i}` })),
+        ssh,
+      }),
     }),
-    infrastructure: new ExistingHosts({
-      masters: [1, 2, 3].map((i) => ({ name: `${name}${i}`, address: `10.${net}.0.${i}` })),
-      ssh,
-    }),
-  });
+  );
   made.deckhouse.addNodeGroup('worker');
   return made;
 };

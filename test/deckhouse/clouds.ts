@@ -5,6 +5,7 @@ import { Deckhouse, DeckhouseRelease, DhctlCloud } from 'kvorum/deckhouse';
 import type { CloudConfigurationFields } from 'kvorum/deckhouse';
 
 import { base64, PUBLIC_KEY } from './keys';
+import { asRunning } from './running';
 
 export const SECRET = '{"id":"top-secret"}';
 
@@ -61,8 +62,10 @@ export const CLOUDS = {
 export const inCloud =
   (configuration: CloudConfigurationFields, replicas: MultiMasterClusterProps['replicas'] = 3) =>
   (app: ClusterApp): void =>
-    void new MultiMasterCluster(app, 'prod', {
-      replicas,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
-      infrastructure: new DhctlCloud({ configuration }),
-    });
+    void asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas,
+        distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+        infrastructure: new DhctlCloud({ configuration }),
+      }),
+    );

@@ -14,6 +14,7 @@ import {
 } from '../../lib/deckhouse';
 import { Manifests } from '../../lib/existing';
 import { codesOf } from '../support/errors';
+import { asRunning } from './running';
 
 type Program = (chart: Chart) => unknown;
 
@@ -61,11 +62,13 @@ const flannel =
 const cluster =
   (props: DeckhouseProps): Program =>
   (chart) =>
-    new MultiMasterCluster(chart.node.root, 'prod', {
-      replicas: 1,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props }),
-      infrastructure: new ExistingHosts({ masters: [{ name: 'master-0', address: '192.168.0.1' }] }),
-    });
+    asRunning(
+      new MultiMasterCluster(chart.node.root, 'prod', {
+        replicas: 1,
+        distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props }),
+        infrastructure: new ExistingHosts({ masters: [{ name: 'master-0', address: '192.168.0.1' }] }),
+      }),
+    );
 
 describe.each<[string, string, (fields: object) => Program]>([
   ['an object', 'NodeGroup.spec', group],

@@ -9,6 +9,7 @@ import { CERTIFICATE } from '../deckhouse/certificate';
 import { CLOUDS } from '../deckhouse/clouds';
 import { PEM } from '../deckhouse/keys';
 import { ToyKubeadm } from '../cluster/lab';
+import { asRunning } from '../deckhouse/running';
 import { DECKHOUSE_PROGRAMS } from './deckhouse-programs';
 import { KUBEADM_PROGRAMS } from './kubeadm-programs';
 import { MACHINE_PROGRAMS } from './machine-programs';
@@ -31,7 +32,7 @@ const clusters: readonly Program[] = [
         distribution: new Deckhouse({ release: RELEASE }),
         infrastructure: new ExistingHosts({ masters: masters(), ssh: ssh() } as never),
       }),
-      (app, { id, ...props }) => new MultiMasterCluster(app, id, props),
+      (app, { id, ...props }) => asRunning(new MultiMasterCluster(app, id, props)),
     ),
   ),
   inApp(
@@ -48,21 +49,25 @@ const clusters: readonly Program[] = [
       ...{ selectorLabel: 'rolex', credentialsName: 'capsx' },
     }),
     (app, props) =>
-      new MultiMasterCluster(app, 'prod', {
-        replicas: 3,
-        distribution: new Deckhouse(props),
-        infrastructure: new ExistingHosts({ masters: masters(), ssh: ssh() } as never),
-      }),
+      asRunning(
+        new MultiMasterCluster(app, 'prod', {
+          replicas: 3,
+          distribution: new Deckhouse(props),
+          infrastructure: new ExistingHosts({ masters: masters(), ssh: ssh() } as never),
+        }),
+      ),
   ),
   inApp(
     'DhctlCloud',
     () => ({ configuration: structuredClone(CLOUDS.gcp) }),
     (app, props) =>
-      new MultiMasterCluster(app, 'prod', {
-        replicas: 3,
-        distribution: new Deckhouse({ release: RELEASE }),
-        infrastructure: new DhctlCloud(props),
-      }),
+      asRunning(
+        new MultiMasterCluster(app, 'prod', {
+          replicas: 3,
+          distribution: new Deckhouse({ release: RELEASE }),
+          infrastructure: new DhctlCloud(props),
+        }),
+      ),
   ),
   inApp(
     'ExistingHosts',
@@ -84,11 +89,13 @@ const clusters: readonly Program[] = [
       installerSsh: ssh(),
     }),
     (app, props) =>
-      new MultiMasterCluster(app, 'prod', {
-        replicas: 3,
-        distribution: new Deckhouse({ release: RELEASE, install, internalNetworkCIDRs: ['10.0.0.0/24'] }),
-        infrastructure: new ExistingHosts(props),
-      }),
+      asRunning(
+        new MultiMasterCluster(app, 'prod', {
+          replicas: 3,
+          distribution: new Deckhouse({ release: RELEASE, install, internalNetworkCIDRs: ['10.0.0.0/24'] }),
+          infrastructure: new ExistingHosts(props),
+        }),
+      ),
   ),
   inApp(
     'KeepalivedEndpoint',

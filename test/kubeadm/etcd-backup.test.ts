@@ -4,6 +4,7 @@ import type { EtcdBackupOptions } from 'kvorum';
 import { EtcdBackup, EtcdVersion, ResticRepository } from 'kvorum/etcd';
 import { ExistingKubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 
+import { asRunning } from '../deckhouse/running';
 import { refusals } from '../support/errors';
 import { foundOf } from '../support/findings';
 import { silentStderr } from '../support/stderr';
@@ -97,11 +98,13 @@ test("an object in the secrets chart gets the cluster's namespace, and is delive
 
 test("the cluster's namespace does not rename Deckhouse's SSH credentials in the lock", () => {
   const ssh = { user: 'caps', privateKey: SecretValue.fromEnv('KEY') };
-  new MultiMasterCluster(app, 'prod', {
-    replicas: 3,
-    namespace,
-    infrastructure: new ExistingHosts({ masters: MASTERS, ssh }),
-  });
+  asRunning(
+    new MultiMasterCluster(app, 'prod', {
+      replicas: 3,
+      namespace,
+      infrastructure: new ExistingHosts({ masters: MASTERS, ssh }),
+    }),
+  );
   expect(textOf('shape.json')).toMatch(/"SSHCredentials\/[^/"]+"/);
   expect(textOf('shape.json')).not.toContain(`SSHCredentials/${namespace}/`);
 });

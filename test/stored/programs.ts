@@ -41,7 +41,7 @@ export function bash(cwd: string, script: string, env: Readonly<Record<string, s
 export function addCluster(kvorum: Library, app: Root.ClusterApp, masters: 1 | 3, isInstalled = true): void {
   const hosts = Array.from({ length: masters }, (_, i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` }));
   const privateKey = isInstalled ? kvorum.SecretValue.fromEnv('SSH_KEY') : kvorum.SecretValue.unsafePlainText(PEM);
-  new kvorum.MultiMasterCluster(app, 'prod', {
+  const cluster = new kvorum.MultiMasterCluster(app, 'prod', {
     replicas: masters,
     distribution: new kvorum.Deckhouse({ release: kvorum.DeckhouseRelease.of('1.76') }),
     infrastructure: new kvorum.ExistingHosts({
@@ -50,6 +50,9 @@ export function addCluster(kvorum: Library, app: Root.ClusterApp, masters: 1 | 3
       ssh: { user: 'ubuntu', privateKey },
     }),
   });
+  for (const code of ['KV3722', ...(isInstalled ? [] : ['KV3742'])]) {
+    kvorum.Findings.of(cluster).acknowledge(code, 'nothing installs this cluster');
+  }
 }
 
 function newApp(kvorum: Library, folder: string, props: Partial<Root.ClusterAppProps> = {}): Root.ClusterApp {

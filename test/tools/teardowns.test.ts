@@ -7,6 +7,7 @@ import { clustersBelow } from '../../lib/tools/project/deployed-clusters';
 import { changedExamples } from '../changes/changed-examples';
 import type { Program } from '../cluster/changed-programs';
 import { PEM } from '../deckhouse/keys';
+import { asRunning } from '../deckhouse/running';
 import { kubeadm, lab } from '../kubeadm/clusters';
 import { byHand } from '../kubeadm/existing-clusters';
 import { silentStderr } from '../support/stderr';
@@ -61,7 +62,9 @@ test('without bootstrap.sh, the printed dhctl has a lasting state and the flags 
     masters: [{ name: 'master-0', address: '192.0.2.10', bootstrapped: false }],
     ssh: { user: 'ops', privateKey: SecretValue.unsafePlainText(PEM) },
   });
-  const cluster = outputOf((app) => new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure }));
+  const cluster = outputOf((app) =>
+    asRunning(new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure })),
+  );
   expect(describeManualTeardown(cluster)).toMatch(
     /:\/state .* destroy --cache-dir=\/state .*=192.0.2.10 --ssh-bastion-host/,
   );

@@ -28,6 +28,7 @@ import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-inst
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import { DeckhouseRelease } from '../release';
 import { firstReleaseWith } from '../release-features';
+import { bindZones } from './default-zones';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
 
@@ -90,11 +91,12 @@ export interface DhctlYandexCloudProps {
    */
   readonly prefix?: string;
   /**
-   * The zones of the cluster.
+   * The zones of the cluster. With `all`, the configuration lists none, and dhctl uses every zone that it knows.
    *
-   * @default - all zones of the region that the release supports
+   * @default - ru-central1-a, -d and, if the release supports it, -e; or those of `existingZoneToSubnetIDMap`. A cluster
+   * in the lock keeps its zones
    */
-  readonly zones?: readonly YandexZone[];
+  readonly zones?: readonly YandexZone[] | 'all';
   /**
    * Groups of machines, other than the masters, that dhctl creates and maintains. Their NodeGroups are written as well.
    *
@@ -217,6 +219,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       ...(migrated === true && { migratedClasses: instanceClassNames }),
       yandex: withoutAbsent({
         ...rest,
+        zones: bindZones(context, this.props, [masters, permanent].flat()),
         provider: { cloudID, folderID, serviceAccountJSON },
         masterNodeGroup: withoutAbsent({ replicas: context.masters, zones: masters?.zones, instanceClass }),
         nodeGroups: permanent.length === 0 ? undefined : permanent,

@@ -19,7 +19,8 @@ function clusterWithoutCni(tree: RenderedTree): RenderedObject<ClusterConfigurat
 
 const WHY =
   'In a cloud, dhctl enables a suitable CNI. In a static cluster it does not: without a ModuleConfig of a CNI ' +
-  'the first node stays NotReady (`cni plugin not initialized`), and the installation does not end.';
+  'the first node stays NotReady (`cni plugin not initialized`), and the installation does not end. ' +
+  'This is an error for a cluster that the program is to install, and otherwise a warning.';
 const FIX = "set one: new Deckhouse({ cni: Cni.cilium({ tunnelMode: 'VXLAN' }) })";
 
 function report(cluster: RenderedObject<ClusterConfigurationFields>, at: ReportAt): void {
@@ -29,7 +30,8 @@ function report(cluster: RenderedObject<ClusterConfigurationFields>, at: ReportA
 export const STATIC_CLUSTER_HAS_A_CNI = treeRule(
   {
     code: 'KV3721',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a static cluster has no CNI',
     explanation: `${WHY} If another program contains it, declare it: ExistingObjects.of(cluster).addModuleConfig('cni-cilium').`,
     fix: FIX,
@@ -44,10 +46,11 @@ export const STATIC_CLUSTER_HAS_A_CNI = treeRule(
 export const STATIC_CLUSTER_NAMES_ITS_CNI = treeRule(
   {
     code: 'KV3722',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a static cluster has no CNI, before 1.77',
     explanation:
-      `${WHY} Most clusters of those releases exist already, with a CNI that was enabled by other means. Set it here, or ` +
+      `${WHY} If the cluster exists already, with a CNI that was enabled by other means, set it here, or ` +
       "declare it: ExistingObjects.of(cluster).addModuleConfig('cni-cilium').",
     fix: FIX,
     source: 'dhctl, and the hook that switches on a CNI',

@@ -20,7 +20,9 @@ import { objectView } from './engine/object-view';
 import type { RenderedObject } from './engine/rendered-object';
 import { RenderedTree } from './engine/rendered-tree';
 import { PATCH_HAS_THE_SETTING } from './module-settings';
+import { unlessNew } from './new-cluster';
 import { NETWORKS_ARE_SET_ONCE } from './releases';
+import { installedCluster } from './whole-install';
 
 /** An object whose fields have their own schema. */
 interface Checked {
@@ -86,6 +88,7 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     for (const [type, details] of evaluateObject(object)) findings.push({ type, scope, details });
   }
   const factsOf = existingFacts(clusters, constructs);
+  const toInstall = new Set<IConstruct>();
   let everywhere: ReadonlySet<string> | undefined;
   const allNames = (): ReadonlySet<string> =>
     (everywhere ??= namesOf([...byCluster.values()].flatMap(({ sound, faulty }) => [...sound, ...faulty])));
@@ -93,13 +96,16 @@ function evaluateTree(root: IConstruct): readonly Finding[] {
     // If a cluster's boundaries are only guessed, references may point to any object in the tree.
     const isGuessed = clusters.all.length > 1 && !isMarked(cluster);
     const others = isGuessed ? allNames() : namesOf(faulty);
-    findings.push(...applyTreeRules(new RenderedTree(cluster, sound, factsOf(cluster), others)));
+    const tree = new RenderedTree(cluster, sound, factsOf(cluster), others);
+    if (!tree.isDeployed && installedCluster(tree) !== undefined) toInstall.add(cluster);
+    findings.push(...applyTreeRules(tree));
   }
-  return findings.map((finding) =>
-    FATAL_IF_NEW.includes(finding.type) && factsOf(clusters.of(finding.scope)).isDeployed === true
-      ? { ...finding, type: asWarning(finding.type) }
-      : finding,
-  );
+  return findings.map((finding) => {
+    const cluster = clusters.of(finding.scope);
+    if (toInstall.has(cluster)) return finding;
+    const isPast = FATAL_IF_NEW.includes(finding.type) && factsOf(cluster).isDeployed === true;
+    return { ...finding, type: isPast ? asWarning(finding.type) : unlessNew(finding.type) };
+  });
 }
 
 /** For what a patch adds, the code alone is enough. Constructors require the subject. */

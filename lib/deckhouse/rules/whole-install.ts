@@ -12,7 +12,7 @@ import { sizeOf } from './nodes/quorum';
 // What a cluster lacks although dhctl would install it. Only a MultiMasterCluster is known to be the whole cluster.
 
 /** The cluster that the program installs. Undefined if several of its nodes exist: then it was installed by other means. */
-function installedCluster(tree: RenderedTree): IConstruct | undefined {
+export function installedCluster(tree: RenderedTree): IConstruct | undefined {
   const configuration = clusterConfiguration(tree);
   return configuration === undefined || tree.existingNodes > 1 ? undefined : markedClusterOf(configuration.scope);
 }
@@ -43,12 +43,14 @@ export const CLUSTER_HAS_A_RELEASE_CHANNEL = treeRule(
 export const CLUSTER_HAS_A_WORKER = treeRule(
   {
     code: 'KV3742',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'the cluster has only tainted masters',
     explanation:
       'Deckhouse treats a cluster as unfinished until a node without the taint of the masters has been Ready once. ' +
       'Until then it makes no nightly etcd backup, does not defragment etcd, and runs one replica of itself. If ' +
-      "another program has the workers, declare their group: ExistingObjects.of(cluster).addNodeGroup('worker').",
+      "another program has the workers, declare their group: ExistingObjects.of(cluster).addNodeGroup('worker'). " +
+      'For a cluster in the lock, this is a warning.',
     fix: 'add a worker. A single master can run Pods instead: new Deckhouse({ masters: { schedulable: true } })',
     source: "Deckhouse's hook that marks a cluster as bootstrapped",
   },
@@ -87,7 +89,8 @@ function addressesInNewNetwork(tree: RenderedTree): 'public' | 'private' | undef
 export const DHCTL_REACHES_THE_MASTERS = treeRule(
   {
     code: 'KV3743',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'dhctl cannot reach the masters in Yandex Cloud',
     explanation:
       'dhctl creates the network and the first master, and then waits for SSH at its private address. No jump host ' +

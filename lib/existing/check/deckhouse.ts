@@ -17,6 +17,7 @@ import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
 import { RenderedTree } from '../../deckhouse/rules/engine/rendered-tree';
+import { unlessNew } from '../../deckhouse/rules/new-cluster';
 import { isUnknown } from '../../deckhouse/unknown-fields';
 import { AUDIT_IDENTITY, describingRelease, missingObjects, validateTable } from '../deckhouse-object';
 import type { ObjectPlace, SourceObject } from '../source-object';
@@ -43,7 +44,7 @@ function evaluate(object: SourceObject, release: DeckhouseRelease): ObjectVerdic
   const own = describingRelease(object, release);
   const view = objectView(asStored(object), own ?? release);
   const withRules = (seen: ObjectView<Fields>): readonly Diagnostic[] =>
-    own === undefined ? [] : evaluateObject(seen).map(([type, details]) => ({ type, details }));
+    own === undefined ? [] : evaluateObject(seen).map(([type, details]) => ({ type: unlessNew(type), details }));
   const invalid = ofSchema.filter((one) => isError(one) && !isUnknown(one)).map(({ details }) => details.property);
   if (invalid.length === 0) return { view, problems: [...ofSchema, ...withRules(view)] };
   const partial = partialView(view, invalid);
@@ -127,7 +128,7 @@ function evaluateTree(
   const tree = new RenderedTree(sound[0]!.scope, sound, { objects: others, nodeAddresses: new Set(), hosts: [] });
   return applyTreeRules(tree)
     .filter(({ type }) => !OF_POLICY.includes(type))
-    .map(({ type, scope, details }) => byScope.get(scope)!.placed({ type, details }));
+    .map(({ type, scope, details }) => byScope.get(scope)!.placed({ type: unlessNew(type), details }));
 }
 
 /** Missing objects that teams usually keep elsewhere: the audit policy Secret, and kinds that the files do not have at all. */

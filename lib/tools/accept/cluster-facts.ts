@@ -108,6 +108,12 @@ export function readSetting(kubectl: Kubectl, record: ClusterRecord, ...path: re
   return text === undefined ? undefined : readFact(text, path, describeSource(source, 'the cluster'));
 }
 
+/** The YAML of a cluster's cloud provider settings. Undefined if it has none, or the user may not read them. */
+export function readProviderConfiguration(kubectl: Kubectl, record: ClusterRecord): string | undefined {
+  const source = providerSource(record);
+  return source?.text(readData(kubectl, source).data ?? {});
+}
+
 /**
  * The actual value of each of a record's facts, from the YAML of their source.
  *

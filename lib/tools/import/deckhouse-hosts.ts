@@ -136,7 +136,7 @@ export function cloudMachines(draft: Draft, document: SourceObject, prefix: unkn
   // A migrated cluster no longer has this document.
   const { deckhouse } = draft.input.verdict;
   const migrated = deckhouse && DeckhouseRelease.of(deckhouse.version).has('providerMigration') ? false : undefined;
-  const props = { ...fieldsAt(provider), prefix, ...rest, masters, migrated };
+  const props = { ...fieldsAt(provider), prefix, ...rest, zones: rest.zones ?? 'all', masters, migrated };
   return { replicas, infrastructure: newOf('DhctlYandexCloud', props) };
 }
 

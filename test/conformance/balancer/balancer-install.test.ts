@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { ClusterApp, ExistingHosts, MultiMasterCluster } from '../../../lib';
 import { BalancerHosts, KeepalivedEndpoint } from '../../../lib/balancer';
+import { asRunning } from '../../deckhouse/running';
 import { inNamespaces } from '../../judges/balancer';
 import { must } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
@@ -49,14 +50,16 @@ describeConformance('the balancer install script', { judges: ['haproxy', 'keepal
     const app = new ClusterApp();
     const masters = [1, 2, 3].map((i) => ({ name: `master0${i}`, address: `10.150.0.16${i}` }));
     const hosts = ['3', '4'].map((i) => ({ name: `node${i}`, address: `10.150.0.${i}/24`, interface: 'br0' }));
-    new MultiMasterCluster(app, 'prod', {
-      replicas: 3,
-      infrastructure: new ExistingHosts({ masters }),
-      endpoint: new KeepalivedEndpoint({
-        ...{ name: 'api.lab.internal', virtualIp: '10.150.0.160', port: 8443 },
-        on: BalancerHosts.of(hosts),
+    asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas: 3,
+        infrastructure: new ExistingHosts({ masters }),
+        endpoint: new KeepalivedEndpoint({
+          ...{ name: 'api.lab.internal', virtualIp: '10.150.0.160', port: 8443 },
+          on: BalancerHosts.of(hosts),
+        }),
       }),
-    });
+    );
     app.synth();
     files = join(folder, 'kvorum.out/prod/hosts/node3');
     log = join(folder, 'systemctl.log');

@@ -1,7 +1,7 @@
 // A Deckhouse cluster on the masters of a toy project. Its scripts only note that they ran.
 const { existsSync, writeFileSync } = require('node:fs');
 
-const { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } = require('kvorum');
+const { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } = require('kvorum');
 const { Cni, Deckhouse, DeckhouseRelease } = require('kvorum/deckhouse');
 
 const { replicas = 1, workers = 2, release = '1.76', logLevel, selectorLabel, joined } = require(
@@ -11,7 +11,7 @@ const { replicas = 1, workers = 2, release = '1.76', logLevel, selectorLabel, jo
 const hosts = (prefix, length, first) =>
   Array.from({ length }, (_, i) => ({ name: `${prefix}${i}`, address: `192.0.2.${first + i}` }));
 const app = new ClusterApp();
-new MultiMasterCluster(app, 'toy', {
+const cluster = new MultiMasterCluster(app, 'toy', {
   replicas,
   distribution: new Deckhouse({
     release: DeckhouseRelease.of(release),
@@ -25,6 +25,7 @@ new MultiMasterCluster(app, 'toy', {
     ssh: { user: 'ops', privateKey: SecretValue.fromFile('key') },
   }),
 });
+if (workers === 0) Findings.of(cluster).acknowledge('KV3742', 'nothing runs on this cluster');
 app.synth();
 
 for (const name of ['status', 'scale-masters', 'remove-nodes', 'upgrade-deckhouse']) {

@@ -1,14 +1,14 @@
 // A Deckhouse cluster that dhctl has created in Yandex Cloud. Its scripts only note that they ran.
 const { readdirSync, existsSync, writeFileSync } = require('node:fs');
 
-const { ClusterApp, MultiMasterCluster, SecretValue } = require('kvorum');
+const { ClusterApp, Findings, MultiMasterCluster, SecretValue } = require('kvorum');
 const { Deckhouse, DeckhouseRelease, DhctlYandexCloud } = require('kvorum/deckhouse');
 
 const { replicas = 3, workers = 1, release = '1.78', logLevel, cloud } = require(`${process.cwd()}/wish.json`);
 
 const instanceClass = { cores: 4, memory: 8192, imageID: 'fd80example0image000', platform: 'standard-v3' };
 const app = new ClusterApp();
-new MultiMasterCluster(app, 'toy', {
+const cluster = new MultiMasterCluster(app, 'toy', {
   replicas,
   distribution: new Deckhouse({
     release: DeckhouseRelease.of(release),
@@ -22,6 +22,8 @@ new MultiMasterCluster(app, 'toy', {
     ...cloud,
   }),
 });
+// dhctl does not run here.
+for (const code of ['KV3742', 'KV3743']) Findings.of(cluster).acknowledge(code, 'the cluster exists');
 app.synth();
 
 const folder = 'kvorum.out/toy/runbooks';

@@ -34,6 +34,7 @@ import { DECKHOUSE_MODULE } from '../../../lib/deckhouse/settings/deckhouse';
 import { GLOBAL } from '../../../lib/deckhouse/settings/global';
 import { NODE_MANAGER } from '../../../lib/deckhouse/settings/node-manager';
 import { USER_AUTHN } from '../../../lib/deckhouse/settings/user-authn';
+import { asRunning } from '../../deckhouse/running';
 import { judgeAllSettings } from '../../judges/deckhouse/module-settings';
 import { describeConformance } from '../../judges/shared';
 import { codesOf } from '../../support/errors';
@@ -189,14 +190,19 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
             bootstrapped: i <= bootstrapped,
           }));
           const refused = codesOf(() => {
-            new MultiMasterCluster(app, 'prod', {
-              replicas: masters,
-              distribution: new Deckhouse({ release, global: settings as object }),
-              infrastructure: new ExistingHosts({
-                masters: hosts,
-                workers: Array.from({ length: workers }, (_, i) => ({ name: `w${i}`, address: `192.168.1.${i + 1}` })),
+            asRunning(
+              new MultiMasterCluster(app, 'prod', {
+                replicas: masters,
+                distribution: new Deckhouse({ release, global: settings as object }),
+                infrastructure: new ExistingHosts({
+                  masters: hosts,
+                  workers: Array.from({ length: workers }, (_, i) => ({
+                    name: `w${i}`,
+                    address: `192.168.1.${i + 1}`,
+                  })),
+                }),
               }),
-            });
+            );
             app.render();
           });
           expect(refused).not.toContain('KV3101');

@@ -4,6 +4,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
 import type { Program } from '../../cluster/changed-programs';
+import { asRunning } from '../../deckhouse/running';
 import { platformNeeds } from '../../judges/deckhouse/release';
 import { bringRelease, installRelease, setChannel } from '../../judges/deckhouse/release-channel';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
@@ -25,14 +26,16 @@ const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 /** Deckhouse on hosts that exist: dhctl has set up the first master. */
 function program(masters: 1 | 3): Program {
   return (app) =>
-    void new MultiMasterCluster(app, 'prod', {
-      replicas: masters,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
-      infrastructure: new ExistingHosts({
-        masters: HOSTS.slice(0, masters).map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+    void asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas: masters,
+        distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+        infrastructure: new ExistingHosts({
+          masters: HOSTS.slice(0, masters).map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
+          ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+        }),
       }),
-    });
+    );
 }
 
 describeConformance('the Deckhouse masters on static hosts', platformNeeds, () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { Token } from 'cdktf';
 import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
 
+import { asRunning } from '../../deckhouse/running';
 import { textOf } from '../../docs/guides';
 import { blocksOf } from '../../docs/page';
 import { load } from '../../docs/program';
@@ -29,10 +30,12 @@ describeConformance("hosts from the user's own Terraform", terraformNeeds, () =>
 
   it('cannot have a token as their address, and the error says what to do', () => {
     const create = (address: string) => () =>
-      new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
-        replicas: 1,
-        infrastructure: new ExistingHosts({ masters: [{ name: 'a', address }] }),
-      });
+      asRunning(
+        new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
+          replicas: 1,
+          infrastructure: new ExistingHosts({ masters: [{ name: 'a', address }] }),
+        }),
+      );
     expect(create(Token.asString({ resolve: () => '' }))).toThrow(/KV2004[^]*terraform output -json/);
     expect(create('10.0.0')).toThrow('give the host a DNS-1123 name and an IPv4 address');
   });
@@ -48,10 +51,12 @@ describeConformance("hosts from the user's own Terraform", terraformNeeds, () =>
 
     const { hostsFromTerraform } = load(example!.text) as { hostsFromTerraform: (file: string) => ExistingHosts };
     const app = ClusterApp.forTesting();
-    new MultiMasterCluster(app, 'prod', {
-      replicas: 3,
-      infrastructure: hostsFromTerraform(join(folder(), 'masters.json')),
-    });
+    asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas: 3,
+        infrastructure: hostsFromTerraform(join(folder(), 'masters.json')),
+      }),
+    );
     expect(app.render().find(({ path }) => path.endsWith('shape.json'))?.text).toContain(
       '"master-2": {"address":"10.0.0.12"',
     );

@@ -4,6 +4,8 @@ import type { App } from 'cdk8s';
 import { ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease, DhctlYandexCloud, NodeSshAccess, StaticNode } from 'kvorum/deckhouse';
 
+import { asRunning } from '../running';
+
 export interface HostDraft {
   name: string;
   address: string;
@@ -184,18 +186,20 @@ const CLOUD = {
 export function build(app: App, draft: Draft): void {
   const { masters, workers, arbiter, isInCloud, ownNodes } = draft;
   const release = DeckhouseRelease.of(isInCloud ? '1.78' : '1.76');
-  const cluster = new MultiMasterCluster(app, draft.id, {
-    replicas: arbiter === undefined ? (masters.length as 3) : '2+arbiter',
-    distribution: new Deckhouse({
-      release,
-      ...(!isInCloud && { cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }),
-      ...draft.deckhouse,
+  const cluster = asRunning(
+    new MultiMasterCluster(app, draft.id, {
+      replicas: arbiter === undefined ? (masters.length as 3) : '2+arbiter',
+      distribution: new Deckhouse({
+        release,
+        ...(!isInCloud && { cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }),
+        ...draft.deckhouse,
+      }),
+      infrastructure: isInCloud
+        ? new DhctlYandexCloud(CLOUD)
+        : new ExistingHosts({ masters, workers, arbiter, ...draft.hosts }),
+      ...draft.cluster,
     }),
-    infrastructure: isInCloud
-      ? new DhctlYandexCloud(CLOUD)
-      : new ExistingHosts({ masters, workers, arbiter, ...draft.hosts }),
-    ...draft.cluster,
-  });
+  );
   if (ownNodes.length === 0) return;
   cluster.deckhouse.addNodeGroup('db', { count: draft.ownCount });
   const credentials = NodeSshAccess.fromName(cluster, 'db');

@@ -8,6 +8,7 @@ import type { Program } from '../../cluster/changed-programs';
 import { adopted, changed, outputOf } from '../../cluster/changed-programs';
 import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
+import { asRunning } from '../running';
 
 const folder = freshFolder();
 silentStderr();
@@ -15,11 +16,15 @@ silentStderr();
 const program =
   (release: string, props: DeckhouseProps = {}): Program =>
   (app) =>
-    void new MultiMasterCluster(app, 'prod', {
-      replicas: 1,
-      distribution: new Deckhouse({ release: DeckhouseRelease.of(release), cni: Cni.cilium(), ...props }),
-      infrastructure: new ExistingHosts({ masters: [{ name: 'master-0', address: '10.0.0.10', bootstrapped: true }] }),
-    });
+    void asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas: 1,
+        distribution: new Deckhouse({ release: DeckhouseRelease.of(release), cni: Cni.cilium(), ...props }),
+        infrastructure: new ExistingHosts({
+          masters: [{ name: 'master-0', address: '10.0.0.10', bootstrapped: true }],
+        }),
+      }),
+    );
 
 function planOf(before: Program, after: Program) {
   const { app, code, text } = changed(after, adopted(before, folder()));

@@ -29,6 +29,7 @@ import { freshFolder, modeOf, textsBelow } from '../../support/folders';
 import { CLOUDS } from '../clouds';
 import { base64, PEM } from '../keys';
 import { NODES, PROVIDER } from '../migrated-objects';
+import { asRunning } from '../running';
 
 skipWithout({ linux: true, judges: ['ssh'] });
 
@@ -100,7 +101,9 @@ function synth(
 ): MultiMasterCluster {
   const app = new ClusterApp({ outdir: path(`${project}dist`), kvorumOutdir: path(`${project}out`), lock: false });
   const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium(), ...props });
-  const cluster = new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure, runbooks: false });
+  const cluster = asRunning(
+    new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure, runbooks: false }),
+  );
   extend?.(cluster);
   app.synth();
   return cluster;

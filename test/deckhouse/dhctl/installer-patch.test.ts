@@ -18,6 +18,7 @@ const program =
       distribution: new Deckhouse({
         release: DeckhouseRelease.of(release),
         cni: Cni.cilium(),
+        masters: { schedulable: true },
         deckhouse: { registry: { unmanaged: { imagesRepo: `${host}/deckhouse/ee` } } },
       }),
       infrastructure: new ExistingHosts({ masters: [{ name: 'master-0', address: '192.0.2.10' }] }),

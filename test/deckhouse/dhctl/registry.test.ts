@@ -6,6 +6,7 @@ import { codeAndProperty } from '../../support/errors';
 import { findingsOf } from '../../support/findings';
 import { CLOUDS } from '../clouds';
 import { outcome } from '../rules/outcome';
+import { asRunning } from '../running';
 
 const imagesRepo = 'registry.example.com/deckhouse/ee';
 const DIRECT: DeckhouseRegistry = { mode: 'Direct', direct: { imagesRepo } };
@@ -14,13 +15,15 @@ const password = SecretValue.fromEnv('PASSWORD');
 
 function appOf(release: string, props: DeckhouseProps, isInCloud = false): ClusterApp {
   const app = ClusterApp.forTesting();
-  new MultiMasterCluster(app, 'prod', {
-    replicas: 1,
-    distribution: new Deckhouse({ release: DeckhouseRelease.of(release), cni: Cni.cilium(), ...props }),
-    infrastructure: isInCloud
-      ? new DhctlCloud({ configuration: CLOUDS.aws })
-      : new ExistingHosts({ masters: [{ name: 'master-0', address: '10.0.0.10', bootstrapped: true }] }),
-  });
+  asRunning(
+    new MultiMasterCluster(app, 'prod', {
+      replicas: 1,
+      distribution: new Deckhouse({ release: DeckhouseRelease.of(release), cni: Cni.cilium(), ...props }),
+      infrastructure: isInCloud
+        ? new DhctlCloud({ configuration: CLOUDS.aws })
+        : new ExistingHosts({ masters: [{ name: 'master-0', address: '10.0.0.10', bootstrapped: true }] }),
+    }),
+  );
   return app;
 }
 

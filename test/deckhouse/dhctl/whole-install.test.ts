@@ -8,6 +8,7 @@ import { loadAll } from 'js-yaml';
 import { refusals } from '../../support/errors';
 import { manifestsOf } from '../../support/manifests';
 import { chartFor } from '../objects';
+import { asRunning } from '../running';
 
 // What dhctl gets to read, so that the first master has all that it needs.
 
@@ -20,11 +21,13 @@ interface Document {
 const masters = [0, 1, 2].map((i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` }));
 
 function cluster(props: DeckhouseProps = {}): MultiMasterCluster {
-  return new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
-    replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.cilium(), ...props }),
-    infrastructure: new ExistingHosts({ masters }),
-  });
+  return asRunning(
+    new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
+      replicas: 3,
+      distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.cilium(), ...props }),
+      infrastructure: new ExistingHosts({ masters }),
+    }),
+  );
 }
 
 function configOf({ node }: MultiMasterCluster): string {
@@ -137,11 +140,13 @@ describe('the dhctl configuration', () => {
 
   it('has the ModuleConfigs of its own cluster only', () => {
     const prod = cluster();
-    const test = new MultiMasterCluster(prod.node.root, 'test', {
-      replicas: 1,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.flannel() }),
-      infrastructure: new ExistingHosts({ masters: [{ name: 'test-0', address: '10.0.1.1' }] }),
-    });
+    const test = asRunning(
+      new MultiMasterCluster(prod.node.root, 'test', {
+        replicas: 1,
+        distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.flannel() }),
+        infrastructure: new ExistingHosts({ masters: [{ name: 'test-0', address: '10.0.1.1' }] }),
+      }),
+    );
     expect(Object.keys(modulesOf(prod))).toContain('cni-cilium');
     expect(Object.keys(modulesOf(prod))).not.toContain('cni-flannel');
     expect(test.deckhouse.modules.map(({ resource }) => resource.name)).toEqual(['cni-flannel']);

@@ -4,18 +4,21 @@ import { Deckhouse, DeckhouseRelease, DhctlYandexCloud } from 'kvorum/deckhouse'
 
 import { errorsOf } from '../../support/errors';
 import { manifestsOf } from '../../support/manifests';
+import { asRunning } from '../running';
 
 // Which hosts dhctl and the cluster set up, and what is done with the output.
 
 const ssh = { user: 'ops', privateKey: SecretValue.fromEnv('SSH_KEY') };
 const masters = [0, 1, 2].map((i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` }));
 const cluster = (props: Partial<MultiMasterClusterProps> = {}, app = ClusterApp.forTesting()): MultiMasterCluster =>
-  new MultiMasterCluster(app, 'prod', {
-    replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
-    infrastructure: new ExistingHosts({ masters, ssh }),
-    ...props,
-  });
+  asRunning(
+    new MultiMasterCluster(app, 'prod', {
+      replicas: 3,
+      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+      infrastructure: new ExistingHosts({ masters, ssh }),
+      ...props,
+    }),
+  );
 const staticNodes = (of: MultiMasterCluster): readonly string[] =>
   manifestsOf(of)
     .filter(({ kind }) => kind === 'StaticInstance')

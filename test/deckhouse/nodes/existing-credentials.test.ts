@@ -4,17 +4,20 @@ import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { foundOf, line } from '../../support/findings';
+import { asRunning } from '../running';
 
 function appWith(props: DeckhouseProps, worker: Partial<ExistingWorker> = {}): ClusterApp {
   const app = ClusterApp.forTesting();
-  new MultiMasterCluster(app, 'prod', {
-    replicas: 1,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, ...props }),
-    infrastructure: new ExistingHosts({
-      masters: [{ name: 'master-0', address: '10.0.0.10' }],
-      workers: [{ name: 'worker-0', address: '10.0.0.20', ...worker }],
+  asRunning(
+    new MultiMasterCluster(app, 'prod', {
+      replicas: 1,
+      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, ...props }),
+      infrastructure: new ExistingHosts({
+        masters: [{ name: 'master-0', address: '10.0.0.10' }],
+        workers: [{ name: 'worker-0', address: '10.0.0.20', ...worker }],
+      }),
     }),
-  });
+  );
   return app;
 }
 

@@ -13,6 +13,7 @@ import type { Manifest } from '../../support/manifests';
 import { manifestOf, manifestsOf } from '../../support/manifests';
 import { runs } from '../../support/seed';
 import { program } from '../objects';
+import { asRunning } from '../running';
 
 // What groups of hosts have in common, how the cluster reaches them, and how a running cluster is taken over.
 
@@ -27,16 +28,18 @@ const workers = [
   { name: 'worker-0', address: '10.0.0.20' },
 ];
 const cluster = (hosts: Partial<ExistingHostsProps> = {}, deckhouse: DeckhouseProps = {}): MultiMasterCluster =>
-  new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
-    replicas: 3,
-    distribution: new Deckhouse({
-      release: DeckhouseRelease.V1_76,
-      cni: Cni.cilium(),
-      deckhouse: { releaseChannel: 'Stable' },
-      ...deckhouse,
+  asRunning(
+    new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
+      replicas: 3,
+      distribution: new Deckhouse({
+        release: DeckhouseRelease.V1_76,
+        cni: Cni.cilium(),
+        deckhouse: { releaseChannel: 'Stable' },
+        ...deckhouse,
+      }),
+      infrastructure: new ExistingHosts({ masters, workers, ssh: access('caps'), ...hosts }),
     }),
-    infrastructure: new ExistingHosts({ masters, workers, ssh: access('caps'), ...hosts }),
-  });
+  );
 const withArbiter = (group: HostGroup): MultiMasterCluster =>
   new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
     replicas: '2+arbiter',

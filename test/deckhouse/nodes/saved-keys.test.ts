@@ -8,6 +8,7 @@ import { MASTERS } from '../../kubeadm/clusters';
 import { freshFolder, textsBelow } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 import { base64, openSshKey } from '../keys';
+import { asRunning } from '../running';
 
 const folder = freshFolder();
 silentStderr();
@@ -18,12 +19,14 @@ function written(name: string, saved: (text: string) => string): readonly string
   const key = openSshKey('none');
   const ssh = { user: 'ops', privateKey: secret(key), sudoPassword: secret('password\n') };
   const infrastructure = new ExistingHosts({ masters: MASTERS, ssh });
-  const cluster = new MultiMasterCluster(app, 'prod', {
-    replicas: 3,
-    distribution: new Deckhouse(),
-    infrastructure,
-    runbooks: false,
-  });
+  const cluster = asRunning(
+    new MultiMasterCluster(app, 'prod', {
+      replicas: 3,
+      distribution: new Deckhouse(),
+      infrastructure,
+      runbooks: false,
+    }),
+  );
   new SSHCredentials(cluster, 'own', {
     metadata: { name: 'own' },
     spec: { user: 'ops', privateSSHKey: base64(saved(key)) },

@@ -97,7 +97,8 @@ describeConformance('kvorum apply for Deckhouse in a cloud', platformNeeds, () =
     };
     project.writeProgram(
       ['deckhouse'],
-      `new MultiMasterCluster(app, 'prod', {
+      `Findings.of(app).acknowledge('KV3742', 'the test is about the masters');
+      new MultiMasterCluster(app, 'prod', {
         replicas: ${replicas},
         distribution: new Deckhouse({ release: DeckhouseRelease.of('${DECKHOUSE}') }),
         infrastructure: new DhctlCloud({ configuration: ${JSON.stringify(configuration)} }),

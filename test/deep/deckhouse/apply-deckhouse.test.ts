@@ -82,7 +82,8 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
   function writeStaticProgram(masters: number): void {
     project.writeProgram(
       ['deckhouse'],
-      `new MultiMasterCluster(app, 'prod', {
+      `ExistingObjects.of(app).addNodeGroup('worker');
+      new MultiMasterCluster(app, 'prod', {
         replicas: ${masters},
         distribution: ${DISTRIBUTION},
         infrastructure: new ExistingHosts({
@@ -168,6 +169,7 @@ describeConformance('kvorum apply for Deckhouse', platformNeeds, () => {
     project.writeProgram(
       ['deckhouse'],
       `const infrastructure = new DhctlCloud({ configuration: ${JSON.stringify(configuration)} });
+      ExistingObjects.of(app).addNodeGroup('worker');
       new MultiMasterCluster(app, 'cloud', { replicas: 1, distribution: ${DISTRIBUTION}, infrastructure, runbooks: false });`,
     );
     await platform.kubectl(['delete', 'nodegroup', 'master']);

@@ -10,6 +10,7 @@ import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 import type { Program } from '../../cluster/changed-programs';
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { changeMasters, expectNothingLeft, expectStop, hasty } from '../../conformance/runbooks/runbooks-on-platform';
+import { asRunning } from '../../deckhouse/running';
 import { ArbiterPlatform } from '../../judges/deckhouse/arbiter-platform';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { etcdProgram } from '../../judges/etcd/etcd';
@@ -33,15 +34,17 @@ const TWO_AND_ARBITER = ['etcd-1', 'etcd-2', 'etcd-3'];
 /** Deckhouse on hosts that exist: dhctl has set up the first master. */
 function program(replicas: Form): Program {
   return (app) =>
-    void new MultiMasterCluster(app, 'prod', {
-      replicas,
-      distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
-      infrastructure: new ExistingHosts({
-        masters: MASTERS[replicas].map((host) => ({ ...host, ...(host === FIRST ? { bootstrapped: true } : {}) })),
-        ...(replicas === '2+arbiter' ? { arbiter: ARBITER } : {}),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+    void asRunning(
+      new MultiMasterCluster(app, 'prod', {
+        replicas,
+        distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
+        infrastructure: new ExistingHosts({
+          masters: MASTERS[replicas].map((host) => ({ ...host, ...(host === FIRST ? { bootstrapped: true } : {}) })),
+          ...(replicas === '2+arbiter' ? { arbiter: ARBITER } : {}),
+          ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+        }),
       }),
-    });
+    );
 }
 
 const shape = ClusterShape.deckhouse({

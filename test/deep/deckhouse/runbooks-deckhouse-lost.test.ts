@@ -5,6 +5,7 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 
 import { expectWhole, scriptOf, snapshotOf } from '../../conformance/runbooks/runbooks-on-etcd';
 import { expectNothingLeft } from '../../conformance/runbooks/runbooks-on-platform';
+import { asRunning } from '../../deckhouse/running';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticPlatform } from '../../judges/deckhouse/static-platform';
 import { HOSTS } from '../../judges/etcd/etcd-hosts';
@@ -20,14 +21,16 @@ const LABELS = '{range .items[*]}{.metadata.name}={.metadata.labels.node\\.deckh
 /** The objects of a cluster with three masters, of which dhctl has set up the first one. */
 function manifests(): string {
   const app = ClusterApp.forTesting();
-  new MultiMasterCluster(app, 'judged', {
-    replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
-    infrastructure: new ExistingHosts({
-      masters: MASTERS.map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
-      ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+  asRunning(
+    new MultiMasterCluster(app, 'judged', {
+      replicas: 3,
+      distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
+      infrastructure: new ExistingHosts({
+        masters: MASTERS.map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
+        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+      }),
     }),
-  });
+  );
   app.synth();
   return app.outdir;
 }

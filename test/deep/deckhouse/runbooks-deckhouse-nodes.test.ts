@@ -14,6 +14,7 @@ import {
   expectStop as expectStopOf,
   hasty,
 } from '../../conformance/runbooks/runbooks-on-platform';
+import { asRunning } from '../../deckhouse/running';
 import { DECKHOUSE, platformNeeds } from '../../judges/deckhouse/release';
 import { StaticGroups } from '../../judges/deckhouse/static-groups';
 import { HOSTS, hostNamed } from '../../judges/etcd/etcd-hosts';
@@ -29,15 +30,17 @@ const [MASTERS, WORKERS] = [HOSTS.slice(0, 3), HOSTS.slice(3, 6)];
 const program =
   (workers: number): Program =>
   (app) =>
-    void new MultiMasterCluster(app, 'judged', {
-      replicas: 1,
-      distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
-      infrastructure: new ExistingHosts({
-        masters: [{ ...HOSTS[0]!, bootstrapped: true }],
-        workers: WORKERS.slice(0, workers),
-        ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+    void asRunning(
+      new MultiMasterCluster(app, 'judged', {
+        replicas: 1,
+        distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
+        infrastructure: new ExistingHosts({
+          masters: [{ ...HOSTS[0]!, bootstrapped: true }],
+          workers: WORKERS.slice(0, workers),
+          ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+        }),
       }),
-    });
+    );
 
 const GROUP_OF_TWO = ['nodegroup', 'worker', '--type=merge', '--patch={"spec":{"staticInstances":{"count":2}}}'];
 

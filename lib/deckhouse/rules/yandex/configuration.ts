@@ -99,11 +99,13 @@ export const MASTERS_IN_DIFFERENT_ZONES = objectRule<YandexClusterConfigurationF
 export const ZONES_TAKE_MACHINES = objectRule<YandexClusterConfigurationFields>(
   {
     code: 'KV3632',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'machines would be created in a zone that accepts no new machines',
     explanation:
       'Since 16 December 2026 the cloud neither creates nor changes machines in ru-central1-b. Existing ones keep ' +
-      'running. Without zones in the document, dhctl puts the second master there, and the bootstrap fails.',
+      'running. Without zones in the document, dhctl puts the second master there, and the bootstrap fails. ' +
+      'This is an error for a cluster that the program is to install, and otherwise a warning.',
     fix: 'name zones that accept machines. For existing machines, acknowledge this',
     source: "the status page of Yandex Cloud; Deckhouse's documentation on zones",
   },

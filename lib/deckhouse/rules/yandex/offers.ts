@@ -109,9 +109,10 @@ export const MACHINES_ARE_OFFERED = treeRule(
 export const GROUPS_CAN_GROW = treeRule(
   {
     code: 'KV3633',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a node group would create machines in a zone that accepts no new machines',
-    explanation: `The cloud creates no machines in ${FULL_ZONE}, so the group can neither grow nor replace a node there.`,
+    explanation: `The cloud creates no machines in ${FULL_ZONE}, so the group can neither grow nor replace a node there. This is an error for a cluster that the program is to install, and otherwise a warning.`,
     fix: 'set cloudInstances.zones to zones that accept machines',
     source: 'the status page of Yandex Cloud',
   },

@@ -4,6 +4,7 @@ import { withUnknown } from '../../../changes/lock/unknown-parts';
 import { withoutManifests } from '../../../plan/delivered-changes';
 import { withUnreadDefaults } from '../../accept/adopted-defaults';
 import { adoptedRecord } from '../../accept/adopted-record';
+import { confirmAssumedZones } from '../../accept/assumed-zones';
 import { assumedFacts } from '../../accept/cluster-facts';
 import { withRunningState } from '../../accept/running-state';
 import { placeObjects } from '../../drift/object-namespaces';
@@ -43,6 +44,7 @@ export async function adopt(run: ApplyRun, why: string, alternative?: string): P
     );
   }
   const described = withUnreadDefaults(recordOfProgram(cluster), wanted);
+  confirmAssumedZones(name, cluster.folder, described, run.kubectl);
   const withFacts = assumedFacts(described).length === 0 ? described : adoptedRecord(name, described, context, log);
   const record = withLiveOrigins(run, withRunningState(name, withFacts, run.kubectl, log));
   // Nothing shows that the manifests or the Pod network were ever applied.
