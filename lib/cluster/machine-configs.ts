@@ -7,10 +7,10 @@ import type { FindingType } from '../core/errors/finding-type';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineConfig, MachineConfigProps } from '../machine/config/machine-config';
 import type { HostsEntries } from '../machine/parts/hosts-entries';
-import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostParts, HostPlan, PlannedHost } from '../roles/plans';
 import { TOPOLOGY } from '../topology/codes';
+import type { OwnedContext } from './owned-context';
 
 /** The parts of one host, by the strategy that provides them. */
 interface PartsOfHost {
@@ -29,7 +29,7 @@ interface PartsOfHost {
  * parts of unknown hosts, KV56xx for conflicting parts. All hosts are reported in one error.
  */
 export function makeMachineConfigs(
-  context: ClusterContext,
+  context: OwnedContext,
   { hosts }: HostPlan,
   endpoint: EndpointPlan | undefined,
   distribution: DistributionPlan,
@@ -85,7 +85,7 @@ function reportUnusable(parts: PartsOfHost, report: (type: FindingType, details:
 }
 
 function configuredHost(
-  context: ClusterContext,
+  context: OwnedContext,
   { host, infrastructure, endpoint, distribution }: PartsOfHost,
   name: readonly IMachinePart[],
   errors: ErrorCollector,
@@ -101,11 +101,12 @@ function configuredHost(
   };
   const config = errors.attempt(() => new (machineRoom().MachineConfig)(scopeOf(context), host.name, props));
   if (config === undefined) return [];
+  config._loginUser = context.login?.hosts?.[host.name]?.user ?? context.login?.user;
   for (const part of [...infrastructure, ...endpoint, ...name, ...distribution]) errors.attempt(() => config.add(part));
   return [{ host, config }];
 }
 
-function scopeOf({ chart }: ClusterContext): Construct {
+function scopeOf({ chart }: OwnedContext): Construct {
   return chart.node.tryFindChild('machines') ?? new Construct(chart, 'machines');
 }
 

@@ -113,6 +113,7 @@ export class MultiMasterCluster extends Chart {
       this.warnOfDefaults(given);
       watchPlainApp(this);
       watchPlainSecrets(this);
+      this.context.login = given.login;
       this.context.deployed = deployedCluster(this, given.moved ?? {});
       setDeployedJobs(this, deployedJobsOf(this.context));
       if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);

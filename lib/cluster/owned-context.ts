@@ -9,6 +9,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import { markCluster, markMember, unmarkCluster } from '../topology/cluster-mark';
 import type { Host } from '../topology/host';
+import type { ClusterLogin } from '../topology/login';
 import type { Replicas } from '../topology/quorum';
 import { mastersOf } from '../topology/quorum';
 import { CLUSTER } from './codes';
@@ -24,6 +25,7 @@ export class OwnedContext implements ClusterContext {
   public readonly arbiter: boolean;
   public firstMaster: Host | undefined;
   public caFile: string | undefined;
+  public login: ClusterLogin | undefined;
   public deployed: ClusterRecord | undefined;
   private secrets: Chart | undefined;
   /**

@@ -29,7 +29,7 @@ export const ACCESS = {
     explanation:
       'Anyone who has a key of the user is root. Where machines share keys, one compromised machine ' +
       'compromises all of them.',
-    fix: 'acknowledge it with a reason for the user that scripts log in as, who needs this rule. For other users, name the commands, or ask for a password',
+    fix: 'name the commands, or ask for a password. The user that scripts log in as needs this rule: name it in `login` of the cluster',
     source: 'sudoers(5)',
   }),
   noWayIn: defineFinding('machine', {

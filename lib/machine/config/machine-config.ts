@@ -15,6 +15,7 @@ import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { ButaneConfig } from '../butane/config';
 import { renderNetworkConfig } from '../cloud-init/netplan';
+import { ACCESS } from '../codes/access';
 import { INSTALLER } from '../codes/installer';
 import { MACHINE } from '../codes/machine';
 import type { MachineDisk, MachineFilesystem } from '../entries/disks';
@@ -61,6 +62,12 @@ export class MachineConfig extends Construct implements IMachine {
   public readonly host: string;
   /** The folder of the files below the output folder. */
   public readonly folder: string;
+  /**
+   * The user that scripts log in as. It needs sudo without a password, so that rule is not reported.
+   *
+   * @internal
+   */
+  public _loginUser: string | undefined;
   private readonly ignitionOutput: OutputFile | undefined;
   private readonly form: 'flat' | 'layered';
   private readonly pointer: string | undefined;
@@ -312,7 +319,10 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   private report(findings: readonly Diagnostic[]): void {
-    for (const { type, details } of findings) Findings.of(this).report(type, details);
+    for (const { type, details } of findings) {
+      if (type !== ACCESS.passwordlessRoot || details.given !== this._loginUser)
+        Findings.of(this).report(type, details);
+    }
   }
 
   private addLayer(name: string): void {
