@@ -90,9 +90,10 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
    */
   readonly keepDays?: number;
   /**
-   * The percentage of the backup disk that must stay free. Otherwise a run fails before it saves.
+   * The percentage of the backup disk that must stay free. Otherwise a run fails before it saves. The kubelet evicts
+   * Pods below 15.
    *
-   * @default 25
+   * @default 17
    */
   readonly minimumFree?: number;
   /**
@@ -174,7 +175,7 @@ export const BACKUP_DEFAULTS = {
   schedule: '0 */6 * * *',
   keep: 12,
   keepDays: 0,
-  minimumFree: 25,
+  minimumFree: 17,
   workSize: '10Gi',
   memoryLimit: '2Gi',
 } as const;
