@@ -100,4 +100,15 @@ export const CLUSTER = {
     fix: 'use ClusterApp; acknowledge this if the tool that applies the manifests understands Helm hooks',
     source: 'kvorum',
   }),
+  ignoredPolicies: defineFinding('cluster', {
+    code: 'KV2530',
+    level: 'error',
+    advice: true,
+    title: 'the Pod network does not enforce the NetworkPolicies of the program',
+    explanation:
+      'The API accepts a NetworkPolicy with any Pod network, but flannel ignores it: every Pod can still reach every ' +
+      'other. For policies that are in the lock already, this is a warning.',
+    fix: "for a new cluster, use Cilium or Calico. Otherwise add a controller for policies, such as kube-network-policies or Deckhouse's module network-policy-engine; or remove the policies, or acknowledge this",
+    source: 'flannel, README',
+  }),
 } as const;

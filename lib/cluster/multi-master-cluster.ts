@@ -36,6 +36,7 @@ import { watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
 import { writeIdentity } from './identity';
+import { watchIgnoredPolicies } from './ignored-policies';
 import { reportUnusedSsh, writeLogin } from './login';
 import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
@@ -132,6 +133,7 @@ export class MultiMasterCluster extends Chart {
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
       if (given.login !== undefined) writeLogin(this.context, cluster.hosts, given.login);
       writeIdentity(this.context, infrastructure, cluster.describe);
+      watchIgnoredPolicies(this.context, cluster.distribution);
       reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
       watchChanges(recorded, plans, earlier);

@@ -133,6 +133,7 @@ export class Kubeadm implements IDistribution {
       steps: joinSteps(context, plan, addMarkNodes(context, plan)),
       isRunning: this.props.phase === 'steady',
       _metricsPorts: metricsPorts(plan),
+      _flannel: this.props.network._isFlannel ? (this.props.network.text ?? this.props.network.path) : undefined,
       _podTransport: calicoSettings(this.props.network)?.transport,
       ...(input.etcd?.external === undefined && { etcdQuota: etcdQuota(this.props.extraArgs?.etcd ?? {}) }),
     };

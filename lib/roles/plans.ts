@@ -233,6 +233,12 @@ export interface DistributionPlan {
    */
   readonly _metricsPorts?: Readonly<Record<string, number>>;
   /**
+   * The manifest of the Pod network, or its path, if that is flannel.
+   *
+   * @internal
+   */
+  readonly _flannel?: string | undefined;
+  /**
    * Parts for each host that needs a machine config. Other hosts get none.
    *
    * @default - none: the distribution prepares its hosts itself
