@@ -233,11 +233,13 @@ export const CLOUD = {
   }),
   fullZone: defineFinding('yandex', {
     code: 'KV7115',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'a resource is in a zone that accepts no new machines',
     explanation:
       'Since 16 December 2026 the cloud neither creates nor changes machines in ru-central1-b. Existing ones keep ' +
-      'running. The apply of a new cluster stops in the middle of its masters.',
+      'running. The apply of a new cluster stops in the middle of its masters. For machines in the lock, and outside ' +
+      'a cluster, this is a warning.',
     fix: 'use ru-central1-a, -d, -e or -f. The runbook `move-hosts` moves machines that run',
     source: "the status page of Yandex Cloud; Deckhouse's documentation on zones",
   }),
@@ -316,31 +318,35 @@ export const CLOUD = {
   }),
   noSsh: defineFinding('yandex', {
     code: 'KV7125',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'no security group rule allows SSH to the masters',
     explanation:
       'The runbooks, `kvorum kubeconfig` and the installer of Debian and Ubuntu log in with SSH. The security groups ' +
-      'block it, even from a jump host in the same network.',
+      'block it, even from a jump host in the same network. For a cluster in the lock, this is a warning.',
     fix: "set `sshClients` to the network of your jump host, VPN or office, for example ['10.0.0.0/8']",
     source: 'kvorum',
   }),
   sharedHostname: defineFinding('yandex', {
     code: 'KV7126',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'machines of two clusters in one network have the same host name',
     explanation:
       "A host name is a name in the network's DNS, so the cloud rejects the second machine in the middle of the " +
-      'apply. Existing machines keep their names, so a prefix helps only in the cluster that is created later.',
+      'apply. Existing machines keep their names, so a prefix helps only in the cluster that is created later. If both ' +
+      'are in the lock, this is a warning.',
     fix: 'set a unique `hostnamePrefix` in the new cluster',
     source: 'the documentation of Compute Cloud: network interfaces',
   }),
   sharedAddress: defineFinding('yandex', {
     code: 'KV7127',
-    level: 'warning',
+    level: 'error',
+    advice: true,
     title: 'machines of two clusters in one network have the same private address',
     explanation:
       'Masters get the addresses of their subnets from index 10, and workers from index 20. The cloud rejects ' +
-      'the second machine with an address in the middle of the apply.',
+      'the second machine with an address in the middle of the apply. If both are in the lock, this is a warning.',
     fix: 'set `addressOffset` in the new cluster, or give it its own subnets',
     source: 'the documentation of Virtual Private Cloud: addresses',
   }),

@@ -1,9 +1,12 @@
 import type { Construct, IConstruct } from 'constructs';
 
+import type { RecordedHost } from '../changes/lock/cluster-record';
 import { isAttached } from '../core/construct-path';
-import type { FindingDetails } from '../core/errors/error';
+import { asWarning } from '../core/errors/finding-type';
 import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
+import type { ClusterContext } from '../roles/cluster-context';
+import type { PlannedHost } from '../roles/plans';
 import { CLOUD } from './codes';
 import type { YandexZone } from './facts/zones';
 import { FULL_ZONE, NEW_ZONES, zonesFix } from './facts/zones';
@@ -13,7 +16,7 @@ const residents = onceFor<IConstruct, Construct[]>(() => []);
 // Stacks that belong to a cluster. The cluster itself reports the zones of their contents.
 const spokenFor = new WeakSet<IConstruct>();
 
-/** Reports, once per program, that something is created in a zone that accepts no new machines. */
+/** Warns, once per program, about something in a zone that accepts no new machines. No lock tells whether it exists already. */
 export function checkZone(construct: Construct, zone: YandexZone, property: string): void {
   if (zone !== FULL_ZONE) return;
   const all = residents(construct.node.root);
@@ -23,7 +26,7 @@ export function checkZone(construct: Construct, zone: YandexZone, property: stri
     if (there[0] !== construct) return [];
     const more = there.length === 1 ? '' : `, and of ${there.length - 1} more`;
     const message = `${zone} accepts no new machines, but is the zone of ${construct.node.path}${more}`;
-    return [{ type: CLOUD.fullZone, scope: construct, details: { message, property, given: zone } }];
+    return [{ type: asWarning(CLOUD.fullZone), scope: construct, details: { message, property, given: zone } }];
   });
 }
 
@@ -33,20 +36,25 @@ export function excludeFromZoneCheck(stack: IConstruct): void {
 }
 
 /**
- * Returns advice about a cluster's zones; undefined if all of them accept new machines.
+ * Rejects a machine that would be created in the full zone, and warns about those that are there already.
  *
- * @param used The zones of its machines.
  * @param named The zones that the program sets.
  */
-export function zoneAdvice(
-  used: readonly (string | undefined)[],
-  named: readonly string[] | undefined,
-): FindingDetails | undefined {
-  if (!used.includes(FULL_ZONE)) return undefined;
-  return {
-    message: `the cluster has machines in ${FULL_ZONE}, which accepts no new machines`,
+export function reportFullZone(
+  { chart, deployed }: ClusterContext,
+  machines: readonly { readonly host: PlannedHost }[],
+  named: readonly YandexZone[] | undefined,
+): void {
+  const there = machines.filter(({ host }) => host.zone === FULL_ZONE).map(({ host }) => host.name);
+  if (there.length === 0 && named?.includes(FULL_ZONE) !== true) return;
+  const isThere = (host: RecordedHost | undefined): boolean =>
+    host !== undefined && (host.zone ?? FULL_ZONE) === FULL_ZONE;
+  const coming = there.filter((name) => !isThere(deployed?.hosts[name]));
+  const subject = coming.length > 0 ? `${coming.join(', ')} would be created` : 'the cluster has machines';
+  Findings.of(chart).report(coming.length > 0 ? CLOUD.fullZone : asWarning(CLOUD.fullZone), {
+    message: `${subject} in ${FULL_ZONE}, which accepts no new machines`,
     property: 'infrastructure.zones',
     given: named?.join(', ') ?? 'no zones',
     fix: zonesFix(NEW_ZONES),
-  };
+  });
 }

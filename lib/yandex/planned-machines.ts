@@ -1,5 +1,5 @@
 import type { FindingDetails } from '../core/errors/error';
-import { withoutAbsent } from '../core/schema/fields-at';
+import { stringAt, withoutAbsent } from '../core/schema/fields-at';
 import type { IMachinePart } from '../machine/config/machine';
 import { BlockDevice } from '../machine/entries/block-device';
 import { DataDisk } from '../machine/parts/data-disk';
@@ -8,12 +8,13 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { PlannedHost } from '../roles/plans';
 import { leavingHosts } from '../terraform/apply-steps';
 import { HostAddress } from '../topology/host-address';
-import { YANDEX_ZONES } from './facts/zones';
+import { INSTANCE } from './changes/recorded-resources';
 import { MasterInstance } from './master-instance';
 import type { IYandexNetwork } from './network/yandex-network';
 import type { YandexSubnet } from './network/yandex-subnet';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
-import { assignZones, zonesOfHosts, zonesOfNetwork } from './zones-of-hosts';
+import type { ClusterZones } from './zones-of-hosts';
+import { hostNames } from './zones-of-hosts';
 
 /** A location in the network. */
 export interface MachinePlace {
@@ -56,32 +57,29 @@ const ETCD_DISK = new DataDisk({
  * first machine is created.
  *
  * @param masters The number of masters.
- * @param deployed The cluster in the lock, whose hosts keep their zones.
  */
 export function plannedMachines(
   props: YandexCloudProps,
   network: IYandexNetwork,
   masters: number,
+  { ofHosts }: ClusterZones,
   deployed: ClusterContext['deployed'],
 ): readonly PlannedMachine[] {
   const { os, parts = [], workers, addressOffset = 0 } = props;
-  const zones = zonesOfHosts(props.zones, deployed);
   const plan = (
     role: 'master' | 'worker',
     count: number,
     first: number,
     own: YandexMachines,
   ): readonly PlannedMachine[] => {
-    const names = Array.from({ length: count }, (_, i) => `${role}-${i}`);
-    const dealt = assignZones(names, zones, deployed);
     const { nodeLabels: labels, taints, kubelet, packages, containerd } = own;
     const options = withoutAbsent({ labels, taints, kubelet, packages, containerd });
     const disks = role === 'master' ? [ETCD_DISK] : [];
     const platform = os.setup === 'ignition' ? ({ platform: 'yandex' } as const) : {};
     const given = [...parts, ...(own.parts ?? [])];
     const machine = { os, ...platform, parts: [...disks, ...hostnameParts(props, given), ...given] };
-    return names.map((name, i) => {
-      const subnet = network.subnet(dealt.get(name)!);
+    return hostNames(role, count).map((name, i) => {
+      const subnet = network.subnet(ofHosts.get(name)!);
       const address = subnet.address(addressOffset + first + i);
       return {
         host: {
@@ -104,9 +102,16 @@ export function plannedMachines(
   ];
 }
 
+/** The prefix of a cluster whose program sets none: its name if it is new, and otherwise that of its machines in the lock. */
+export function defaultHostnamePrefix({ name, deployed }: ClusterContext): string {
+  if (deployed === undefined) return name;
+  const hostname = stringAt(deployed.fields, `${INSTANCE}master_0 hostname`, 'value');
+  return /^(.+)-master-0$/.exec(hostname ?? '')?.[1] ?? '';
+}
+
 /** The name of a host's machine in the cloud's DNS. */
 export function cloudHostname({ hostnamePrefix }: YandexCloudProps, host: string): string {
-  return hostnamePrefix === undefined ? host : `${hostnamePrefix}-${host}`;
+  return hostnamePrefix ? `${hostnamePrefix}-${host}` : host;
 }
 
 /** A system that boots from Ignition would take the prefixed name from the cloud. cloud-init gets the host's own name. */
@@ -114,7 +119,7 @@ function hostnameParts(
   { os, hostnamePrefix }: YandexCloudProps,
   given: readonly IMachinePart[],
 ): readonly IMachinePart[] {
-  if (os.setup !== 'ignition' || hostnamePrefix === undefined) return [];
+  if (os.setup !== 'ignition' || !hostnamePrefix) return [];
   const part = new Hostname();
   return given.some(({ name }) => name === part.name) ? [] : [part];
 }
@@ -138,20 +143,15 @@ function placeBefore(
  * @throws KV7103 if an existing network has no subnet in the zone of one of them.
  */
 export function leavingMachines(
-  { zones }: YandexCloudProps,
+  { ofHosts, ofNetwork }: ClusterZones,
   network: IYandexNetwork,
   context: ClusterContext,
   workers: readonly string[],
 ): readonly LeavingMachine[] {
-  const { deployed } = context;
-  const leaving = leavingHosts(context, 'worker', workers);
-  // If the lock has no zones, its workers were assigned to zones round-robin.
-  const names = Array.from({ length: workers.length + leaving.length }, (_, i) => `worker-${i}`);
-  const dealt = assignZones(names, zonesOfNetwork(zones, deployed), deployed);
-  return leaving.map(({ name, address }) => ({
+  return leavingHosts(context, 'worker', workers).map(({ name, address }) => ({
     name,
     address,
-    subnet: network.subnet(dealt.get(name) ?? YANDEX_ZONES[0]!),
+    subnet: network.subnet(ofHosts.get(name) ?? ofNetwork[0]!),
   }));
 }
 

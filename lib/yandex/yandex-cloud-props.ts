@@ -158,9 +158,10 @@ export interface YandexCloudProps {
   readonly network: YandexClusterNetwork | IYandexNetwork;
   /**
    * A prefix for the names of new machines in the cloud's DNS, which must be unique in a network: `prod` gives
-   * `prod-master-0`. Hosts and Nodes are still called `master-0`, and existing machines keep their names.
+   * `prod-master-0`. Hosts and Nodes are still called `master-0`, and existing machines keep their names. An empty
+   * string is no prefix.
    *
-   * @default - none
+   * @default - the cluster's name; a cluster in the lock keeps the prefix that it has, or has none
    */
   readonly hostnamePrefix?: string;
   /**
@@ -182,7 +183,8 @@ export interface YandexCloudProps {
    * The zones over which machines are distributed. The order does not matter. With a lock, a machine keeps its zone as
    * long as that zone is in the list. If its zone leaves the list, the runbook `move-hosts` moves it.
    *
-   * @default - ru-central1-a, -b and -d, with a warning, because -b accepts no new machines
+   * @default - ru-central1-a, -d and -e, or those of an existing network. A cluster in the lock keeps its zones, and its
+   * new machines go to -e instead of -b, which accepts none
    */
   readonly zones?: readonly YandexZone[];
   /** Networks from which clients reach the API, for example `10.0.0.0/8`. */
@@ -191,7 +193,7 @@ export interface YandexCloudProps {
    * Networks from which the machines can be reached with SSH. The runbooks need it, and so does the installer of Debian
    * and Ubuntu.
    *
-   * @default - none, with the warning KV7125
+   * @default - none; a new cluster that needs SSH is then rejected with KV7125
    */
   readonly sshClients?: readonly string[];
   /**
@@ -235,7 +237,8 @@ export interface YandexCloudProps {
   readonly serialConsole?: boolean;
   /**
    * Creates the backend for the state of each stack: `(stack) => new S3Backend(stack, { ... })`. With Ignition, the state
-   * contains the machine configs, with the secrets of the cluster.
+   * contains the machine configs, with the secrets of the cluster. A new cluster's state in Object Storage gets
+   * `use_lockfile`, which needs Terraform 1.10 or later. To choose, call `addOverride('use_lockfile', ...)` on the backend.
    *
    * @default - files next to the program. With Ignition, that is an error that you can acknowledge
    */
@@ -296,8 +299,8 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
     network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
     hostnamePrefix: optional(
       text({
-        pattern: /^[a-z](?:[-a-z0-9]{0,48}[a-z0-9])?$/,
-        form: 'up to 50 lower-case letters, digits and inner hyphens, starting with a letter',
+        pattern: /^(?:[a-z](?:[-a-z0-9]{0,48}[a-z0-9])?)?$/,
+        form: 'up to 50 lower-case letters, digits and inner hyphens, starting with a letter; or nothing',
       }),
     ),
     addressOffset: optional(integer({ min: 0, max: 65000 })),

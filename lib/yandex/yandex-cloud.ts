@@ -5,6 +5,7 @@ import { throwIfProblems } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { checkProps } from '../core/schema/props';
+import { writeAssumedZones } from '../roles/assumed-zones';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
@@ -23,7 +24,7 @@ import { bootNotes } from './boot-notes';
 import { cloudFacts } from './cloud-facts';
 import { CLOUD } from './codes';
 import { describeCloud } from './describe-cloud';
-import { excludeFromZoneCheck, zoneAdvice } from './full-zone';
+import { excludeFromZoneCheck, reportFullZone } from './full-zone';
 import { WITHOUT_USER_DATA } from './machine';
 import type { YandexMachineProps } from './machine-props';
 import { ANY_ADDRESS } from './machine-props';
@@ -39,13 +40,20 @@ import { compareNetworkUsers } from './network/shared-network';
 import type { IYandexNetwork } from './network/yandex-network';
 import { YandexNetwork } from './network/yandex-network';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
-import { cloudHostname, leavingMachines, movedForNoReason, plannedMachines } from './planned-machines';
+import {
+  cloudHostname,
+  defaultHostnamePrefix,
+  leavingMachines,
+  movedForNoReason,
+  plannedMachines,
+} from './planned-machines';
 import { RetiredMasterInstance } from './retired-master-instance';
+import { locksStates, lockState } from './state-lock';
 import { validateAddress, validateCloud, validateHost } from './validate-cloud';
 import { WorkerInstance } from './worker-instance';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { isExisting, YANDEX_CLOUD } from './yandex-cloud-props';
-import { zonesOfNetwork } from './zones-of-hosts';
+import { planZones } from './zones-of-hosts';
 
 /** Results of the first step that the last one needs. */
 interface Planned extends ClusterAccess {
@@ -78,7 +86,8 @@ const MOST_IN_GROUP = 5;
 export class YandexCloud implements IInfrastructure {
   /** `Yandex Cloud`. */
   public readonly name = 'Yandex Cloud';
-  private readonly props: YandexCloudProps;
+  /** From `bindHosts` on, it has the defaults that depend on the cluster. */
+  private props: YandexCloudProps;
   private planned: Planned | undefined;
 
   /** @throws KV12xx with all problems in one error. */
@@ -121,34 +130,38 @@ export class YandexCloud implements IInfrastructure {
    * @throws KV7113 for a host that cannot be replaced or retired, KV2203 when cdktf is not installed.
    */
   public bindHosts(context: ClusterContext): HostPlan {
-    const { network, zones } = this.props;
-    const cluster = context.name;
+    this.props = { ...this.props, hostnamePrefix: this.props.hostnamePrefix ?? defaultHostnamePrefix(context) };
+    const { network } = this.props;
+    const { name: cluster, deployed } = context;
+    const zones = planZones(this.props, context.masters, deployed);
+    if (this.props.zones === undefined && deployed === undefined) writeAssumedZones(context, zones.ofNetwork);
+    const hasStateLock = locksStates(deployed);
     const stacks = new ClusterStacks(context, (stack) => {
       excludeFromZoneCheck(stack);
       new YandexProvider(stack, 'yandex', { folderId: this.props.folderId });
       this.props.backend?.(stack);
+      if (hasStateLock) lockState(stack);
     });
     const stack = stacks.add('network');
     const own = isExisting(network)
       ? network
       : new YandexNetwork(stack, 'network', {
           name: cluster,
-          zones: zonesOfNetwork(zones, context.deployed),
+          zones: zones.ofNetwork,
           ...network,
         });
-    const all = plannedMachines(this.props, own, context.masters, context.deployed);
+    const all = plannedMachines(this.props, own, context.masters, zones, deployed);
     throwIfProblems(context.chart, [...validateHost(this.props, all), ...validateAddress(this.props, context.masters)]);
-    const advice = zoneAdvice([...all.map(({ subnet }) => subnet.zone), ...(zones ?? [])], zones);
-    if (advice !== undefined) Findings.of(context.chart).report(CLOUD.fullZone, advice);
-    const unknown = movedForNoReason(all, context.deployed);
+    reportFullZone(context, all, this.props.zones);
+    const unknown = movedForNoReason(all, deployed);
     if (unknown !== undefined) Findings.of(context.chart).report(CLOUD.unknownZones, unknown);
     const masters = all.filter(({ host }) => host.role === 'master');
     const workers = all.filter(({ host }) => host.role === 'worker');
     const access = addAccess(stack, this.props, { cluster, networkId: own.networkId }, all);
-    compareNetworkUsers(context.chart, own.networkId, this.props, all);
+    compareNetworkUsers(context, own.networkId, this.props, all);
     const placementGroupId = masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`);
     const staying = workers.map(({ host }) => host.name);
-    const leaving = leavingMachines(this.props, own, context, staying);
+    const leaving = leavingMachines(zones, own, context, staying);
     this.planned = { ...access, stacks, network: own, masters, workers, leaving, placementGroupId };
     return { hosts: all.map(({ host }) => host), _machineScript: APPLY_SCRIPT };
   }

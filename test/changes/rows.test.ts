@@ -205,7 +205,9 @@ describe('security group rules', () => {
   });
 
   it('show what they allow when added or removed', () => {
-    const [closed, open] = [{}, { sshClients: ['192.0.2.0/24'] }].map((change) => recordOf(inYandex(change)));
+    const [closed, open] = [{ sshClients: [] }, { sshClients: ['192.0.2.0/24'] }].map((change) =>
+      recordOf(inYandex(change)),
+    );
     expect(rowsBetween(closed!, open!)).toContain(`+ ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
     expect(rowsBetween(open!, closed!)).toContain(`- ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
     expect(rowsBetween(closed!, recordOf(inYandex({ podNetworkPorts: [4789] }))).join()).toContain(

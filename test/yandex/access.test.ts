@@ -4,6 +4,7 @@ import type { SecurityRule, YandexCloudProps } from 'kvorum/yandex';
 
 import { kubeadm, lab } from '../kubeadm/clusters';
 import { cloudCluster, IN_YANDEX_CLOUD } from '../machine/cloud-clusters';
+import { codesOf } from '../support/errors';
 import { backend, PROPS } from './cloud-cluster';
 
 function filesOf(define: (app: ClusterApp) => unknown): Readonly<Record<string, string>> {
@@ -20,12 +21,13 @@ const withIgnition = (change: Partial<YandexCloudProps> = {}, runbooks = true) =
 const withDebian = (change: Partial<YandexCloudProps> = {}) =>
   filesOf((app) => cloudCluster(app, new YandexCloud({ ...IN_YANDEX_CLOUD, ...change }), {}, { runbooks: false }));
 
-describe('the warning about SSH', () => {
-  const warns = (files: Readonly<Record<string, string>>): boolean => files['report.json']!.includes('KV7125');
+describe('the error about SSH', () => {
+  const isRejected = (render: () => unknown): boolean => codesOf(render).includes('KV7125');
 
   it('is given if runbooks or an installer need SSH, and nothing allows it', () => {
-    expect([warns(withIgnition()), warns(withIgnition({}, false))]).toEqual([true, false]);
-    expect([warns(withDebian({ sshClients: [] })), warns(withDebian())]).toEqual([true, false]);
+    const closed = { sshClients: undefined };
+    expect([() => withIgnition(closed), () => withIgnition(closed, false)].map(isRejected)).toEqual([true, false]);
+    expect([() => withDebian({ sshClients: [] }), () => withDebian()].map(isRejected)).toEqual([true, false]);
   });
 
   it.each<readonly [Partial<SecurityRule>, boolean]>([
@@ -35,7 +37,7 @@ describe('the warning about SSH', () => {
     [{ protocol: 'UDP', ports: 22 }, true],
   ])('with the rule %j: %s', (rule, isGiven) => {
     const allow = [{ name: 'own', from: SecurityRuleTarget.networks('10.0.0.0/8'), protocol: 'TCP', ...rule } as const];
-    expect(warns(withDebian({ sshClients: undefined, masters: { ...PROPS.masters, allow } }))).toBe(isGiven);
+    expect(isRejected(() => withDebian({ sshClients: undefined, masters: { ...PROPS.masters, allow } }))).toBe(isGiven);
   });
 });
 

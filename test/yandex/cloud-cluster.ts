@@ -17,6 +17,7 @@ export const PROPS: YandexCloudProps = {
   masters: { cores: 4, memory: 8 },
   workers: { count: 2, cores: 4, memory: 16 },
   apiClients: ['10.0.0.0/8'],
+  sshClients: ['10.0.0.0/8'],
   parts: [new TimeSync({ servers: ['ntp.example.org'] })],
 };
 
@@ -39,6 +40,7 @@ export function cluster(
     ...{ replicas, distribution: kubeadm({ phase: phase ?? undefined }), infrastructure, endpoint },
   });
   if ((change.os ?? PROPS.os).setup === 'ignition') Findings.of(made).acknowledge('KV7124', 'the configs are erased');
+  if (change.zones?.includes('ru-central1-b')) Findings.of(made).acknowledge('KV7115', 'its machines exist');
   return made;
 }
 

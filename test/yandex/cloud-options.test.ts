@@ -36,7 +36,7 @@ const https = { port: 443, targetPort: 30443 };
 test("a balancer in front of the workers, with its required rules and the program's rules", () => {
   const app = appOf(program({ allow: [nodePorts], balancer: { ports: [https], clients: ['0.0.0.0/0'] } }));
   expect(stacksIn(app).get('prod-network')?.resource).toMatchObject({
-    yandex_lb_target_group: { prod_workers: { target: [{ address: '10.10.0.20' }, { address: '10.10.64.21' }] } },
+    yandex_lb_target_group: { prod_workers: { target: [{ address: '10.10.0.20' }, { address: '10.10.128.21' }] } },
     yandex_lb_network_load_balancer: { prod_workers: { listener: [{ port: 443, target_port: 30443 }] } },
     yandex_vpc_security_group_rule: {
       prod_workers_ingress_node_ports: { from_port: 30000, to_port: 32767 },
@@ -49,7 +49,7 @@ test("a balancer in front of the workers, with its required rules and the progra
 test('the program can add rules to the security groups, up to 50', () => {
   const app = ClusterApp.forTesting();
   const { workers } = (cluster(app, { backend }).infrastructure as YandexCloud).securityGroups!;
-  for (let i = 3; i < 50; i++) workers.allow({ ...nodePorts, name: `rule-${i}` });
+  for (let i = 4; i < 50; i++) workers.allow({ ...nodePorts, name: `rule-${i}` });
   expect(foundOf(app, 'KV7122')).toEqual([]);
   workers.allow({
     ...nodePorts,

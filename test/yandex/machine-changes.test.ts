@@ -116,7 +116,7 @@ describe('quotas of a running cluster', () => {
 });
 
 test('a host name prefix is for new machines, and replaces none', () => {
-  const prefix = { hostnamePrefix: 'prod' };
+  const prefix = { hostnamePrefix: 'k8s' };
   const expected = { property: 'hostname', effect: 'new machines only' };
   expect(plan({}, prefix)).toMatchObject(Array(5).fill(expected));
 });

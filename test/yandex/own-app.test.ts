@@ -33,10 +33,10 @@ describe('two clusters', () => {
   const clashes = (): readonly string[] => ['KV7126', 'KV7127'].filter((code) => foundOf(app, code).length > 0);
 
   test.each([
-    ['in the same subnets', network('enp1'), ['KV7126', 'KV7127']],
-    ['in other subnets of a network', network('enp1', '10.2.0.0/24'), ['KV7126']],
-    ['with a prefix', { ...network('enp1'), hostnamePrefix: 'stage' }, ['KV7127']],
-    ['with a prefix and an offset', { ...network('enp1'), hostnamePrefix: 'stage', addressOffset: 100 }, []],
+    ['in the same subnets', network('enp1'), ['KV7127']],
+    ['in other subnets of a network', network('enp1', '10.2.0.0/24'), []],
+    ['with the same prefix', { ...network('enp1', '10.2.0.0/24'), hostnamePrefix: 'prod' }, ['KV7126']],
+    ['with an offset', { ...network('enp1'), addressOffset: 100 }, []],
     ['in different networks', network('enp2'), []],
   ])('%s', (_, stage, expected) => {
     add('prod', network('enp1'));

@@ -45,8 +45,8 @@ describe('the stacks', () => {
     expect(stacks.map(({ waitFor = [] }) => waitFor.map(({ title }) => title))).toEqual([
       [],
       ['https://10.10.0.10:6443/readyz answers 200'],
-      ['https://10.10.64.11:6443/readyz answers 200'],
-      ['https://10.10.128.12:6443/readyz answers 200'],
+      ['https://10.10.128.11:6443/readyz answers 200'],
+      ['https://10.10.192.12:6443/readyz answers 200'],
       [],
     ]);
   });
@@ -123,7 +123,7 @@ describe('masters that are in the lock but no longer in the program', () => {
   it('are waited for when another one changes', () => {
     const leavingIn = (replicas: Replicas) =>
       /^leaving=.*$/m.exec(outputOf(changed(programOf(replicas), lock).app, 'prod/apply.sh'))?.[0];
-    expect(leavingIn(3)).toBe("leaving='10.10.0.13 10.10.64.14'");
+    expect(leavingIn(3)).toBe("leaving='10.10.0.13 10.10.128.14'");
     expect(leavingIn(5)).toBe("leaving=''");
   });
 
@@ -194,29 +194,5 @@ describe('rejects', () => {
     };
     expect(codes({ zones, backend })).toEqual([]);
     expect(codes({ zones })).toEqual(['KV7112 prod infrastructure.backend']);
-  });
-});
-
-describe('a zone that accepts no new machines', () => {
-  const said = (change: Partial<YandexCloudProps>, replicas: Replicas = 3) => {
-    const app = ClusterApp.forTesting();
-    cluster(app, { backend, sshClients: ['10.0.0.0/8'], ...change }, replicas);
-    return findingsOf(app).map((finding) => `${codeAndProperty(finding)}: ${finding.fix}`);
-  };
-  const fix =
-    "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, run " +
-    '`kvorum accept` before that: a runbook then moves the machines that have to leave';
-
-  it('is reported once, with the fix, and the masters stay', () => {
-    expect(said({})).toEqual([fix]);
-    expect(said({ zones: ['ru-central1-b'] }, 1)).toEqual([fix]);
-    const zoneOf = (i: number, change = {}) =>
-      stacksOf(change).get(`prod-master-${i}`)?.resource?.yandex_compute_instance?.[`master_${i}`]?.zone;
-    expect([0, 1, 2].map((i) => zoneOf(i))).toEqual(['ru-central1-a', 'ru-central1-b', 'ru-central1-d']);
-  });
-
-  it('is not reported if other zones are set, including the newest one', () => {
-    expect(said({ zones })).toEqual([]);
-    expect(said({ zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-f'] })).toEqual([]);
   });
 });

@@ -19,6 +19,7 @@ import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 import { withRunningDefaults, withUnreadDefaults } from './adopted-defaults';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
+import { confirmAssumedZones } from './assumed-zones';
 import { takeNamedChanges } from './by-hand';
 import { rejectOutdatedStacks } from './outdated-stacks';
 import { withRunningState } from './running-state';
@@ -107,6 +108,7 @@ export function acceptChanges(
     // writes different output.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) {
+      confirmAssumedZones(name, folder, wanted, context === undefined ? undefined : new Kubectl(context));
       // Nothing shows that the nested charts and the Pod network were ever applied.
       const assumed = withUnreadDefaults(withUnknown({ ...record, unsent: undefined }, ['unsent']), wanted);
       const adopted = adoptedRecord(name, assumed, context, out);

@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
+import { asWarning } from '../../core/errors/finding-type';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { validateLogins } from '../../machine/cloud-init/user-data';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -21,7 +22,8 @@ export function validateAccess(
   // The workers allow all traffic from the masters, so a master can be their jump host.
   if ((os.setup === 'installer' || context._hasRunbooks === true) && !groups.masters._isOpen('TCP', SSH_PORT)) {
     const blocked = os.setup === 'installer' ? 'hosts/apply.sh cannot install them' : 'no runbook can work';
-    problems.push(problem(CLOUD.noSsh, 'infrastructure.sshClients', `the masters allow no SSH, so ${blocked}`));
+    const type = context.deployed === undefined ? CLOUD.noSsh : asWarning(CLOUD.noSsh);
+    problems.push(problem(type, 'infrastructure.sshClients', `the masters allow no SSH, so ${blocked}`));
   }
   if (os.setup === 'ignition' && configs.some((config) => SecretValue.isSecretValue(config.ignition()))) {
     const message = 'every Pod can read the Ignition config of its host, with keys of the cluster, from the metadata';

@@ -3,8 +3,10 @@ import type { IConstruct } from 'constructs';
 
 import { isAttached } from '../../core/construct-path';
 import type { Finding } from '../../core/errors/finding';
+import { asWarning } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
+import type { ClusterContext } from '../../roles/cluster-context';
 import { CLOUD } from '../codes';
 import type { PlannedMachine } from '../planned-machines';
 import { cloudHostname } from '../planned-machines';
@@ -13,6 +15,7 @@ import type { YandexCloudProps } from '../yandex-cloud-props';
 /** A cluster, and what it takes from its network. */
 interface NetworkUser {
   readonly cluster: IConstruct;
+  readonly isDeployed: boolean;
   readonly network: string;
   readonly hostnames: readonly string[];
   readonly addresses: readonly string[];
@@ -22,7 +25,7 @@ const usersOf = onceFor<IConstruct, NetworkUser[]>(() => []);
 
 /** Compares a cluster's host names and addresses with those of the earlier clusters in its network, at each synth. */
 export function compareNetworkUsers(
-  cluster: IConstruct,
+  { chart: cluster, deployed }: ClusterContext,
   networkId: string,
   props: YandexCloudProps,
   machines: readonly PlannedMachine[],
@@ -30,6 +33,7 @@ export function compareNetworkUsers(
   const users = usersOf(cluster.node.root);
   const user = {
     cluster,
+    isDeployed: deployed !== undefined,
     network: identify(networkId),
     hostnames: machines.map(({ host }) => cloudHostname(props, host.name)),
     addresses: machines.map(({ address }) => address),
@@ -64,6 +68,6 @@ function findClashes(user: NetworkUser, other: NetworkUser): readonly Finding[] 
       given: shared.join(', '),
       allowed: `${noun} that are unique in the network`,
     };
-    return [{ type, scope: user.cluster, details }];
+    return [{ type: user.isDeployed && other.isDeployed ? asWarning(type) : type, scope: user.cluster, details }];
   });
 }

@@ -94,6 +94,8 @@ export class AppliedCluster {
     new MultiMasterCluster(app, 'prod', { replicas, distribution, infrastructure, endpoint });
     Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');
     Findings.of(app).acknowledge('KV7124', 'the keys are those of the test');
+    if (change.sshClients === undefined) Findings.of(app).acknowledge('KV7125', 'nothing logs in');
+    if (change.zones?.includes('ru-central1-b')) Findings.of(app).acknowledge('KV7115', 'the stub accepts machines');
     this.write(app);
   }
 

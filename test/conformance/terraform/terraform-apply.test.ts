@@ -13,7 +13,7 @@ import { silentStderr } from '../../support/stderr';
 import type { Applied } from '../cli/applied-cluster';
 import { AppliedCluster } from '../cli/applied-cluster';
 
-const MASTERS = ['10.10.0.10', '10.10.64.11', '10.10.128.12'] as const;
+const MASTERS = ['10.10.0.10', '10.10.128.11', '10.10.192.12'] as const;
 
 describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges, 'shellcheck'] }, () => {
   let cluster: AppliedCluster;

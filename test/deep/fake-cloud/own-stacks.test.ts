@@ -34,6 +34,7 @@ const infrastructure = new YandexCloud({
   masters: { cores: 4, memory: 8, publicAddresses: [master] },
   workers: { count: 1, cores: 4, memory: 8, balancer: { ports, clients: ['0.0.0.0/0'], publicAddress: ingress, addressOutput: true } },
   apiClients: ['203.0.113.0/24'],
+  sshClients: ['203.0.113.0/24'],
   publicApi: true,
   publicApiAddress: api,
   parts: [
