@@ -22,9 +22,7 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
       prefix: 'prod',
       existingNetworkID: 'enp0example0network0',
       nodeNetworkCIDR: '10.0.0.0/22',
-      zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
       masters: {
-        zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
         instanceClass: {
           cores: 4,
           memory: 8192,
@@ -66,7 +64,6 @@ export function program(app: ClusterApp, release = DeckhouseRelease.V1_77): Mult
     instanceClass: worker,
     minPerZone: 1,
     maxPerZone: 4,
-    zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
     disruptions: { approvalMode: 'RollingUpdate' },
   });
   return cluster;

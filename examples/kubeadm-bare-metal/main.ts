@@ -1,17 +1,7 @@
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
-import { AuditPolicy } from 'kvorum/audit';
 import { NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
-import {
-  BlockDevice,
-  DataDisk,
-  Hostname,
-  HostNetwork,
-  LoginUser,
-  MachineOs,
-  TimeSync,
-  UpdateReboots,
-} from 'kvorum/machine';
+import { BlockDevice, DataDisk, Hostname, HostNetwork, LoginUser, MachineOs, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
 // Replace it with your own public key. Until then the synth fails.
@@ -35,8 +25,6 @@ function everyMachine(sshKey: string): readonly IMachinePart[] {
     // Flatcar's own user, who can already use sudo without a password.
     new LoginUser({ name: 'core', sshAuthorizedKeys: [sshKey] }),
     new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
-    // Only `kvorum run update-hosts` reboots a host for an update, after it has drained the node.
-    new UpdateReboots({ window: 'never' }),
   ];
 }
 
@@ -67,8 +55,6 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/lab'),
       network: ClusterNetwork.flannel(),
-      drainWatches: true,
-      masterReboots: 'runbook',
     }),
     infrastructure: new ExistingHosts({
       os: MachineOs.flatcar({ release: '4593.2.5' }),
@@ -79,7 +65,6 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
     }),
     // Each host reaches the API through its own balancer. Clients use the virtual IP, which moves between the masters.
     endpoint: new NodeLocalEndpoint({ port: 7445, public: { virtualIp: '10.150.0.160', subnet: '10.150.0.0/24' } }),
-    audit: AuditPolicy.recommended(),
   });
 }
 

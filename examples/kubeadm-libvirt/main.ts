@@ -1,10 +1,9 @@
 import { ClusterApp, Findings, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
-import { AuditPolicy } from 'kvorum/audit';
 import { BalancerHosts, KeepalivedEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { Hypervisor, LibvirtHostsProps } from 'kvorum/libvirt';
-import { LoginUser, MachineOs, SudoRules, TimeSync, UpdateReboots } from 'kvorum/machine';
+import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
 /** Change it to `flatcar` for a public image. `alt` needs an image that you build yourself: see README.md. */
@@ -60,8 +59,6 @@ const systems = {
       parts: [
         // Flatcar's own user, who can already use sudo without a password.
         new LoginUser({ name: 'core', sshAuthorizedKeys: [sshKey] }),
-        // Only `kvorum run update-hosts` reboots a host for an update, after it has drained the node.
-        new UpdateReboots({ window: 'never' }),
         time,
       ],
     },
@@ -91,7 +88,6 @@ export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory(secrets),
       network: ClusterNetwork.flannel(),
-      drainWatches: true,
     }),
     endpoint: new KeepalivedEndpoint({
       name: 'api.lab.internal',
@@ -100,7 +96,6 @@ export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/
       on: balancers,
       ca: '/etc/haproxy/kubernetes-ca.crt',
     }),
-    audit: AuditPolicy.recommended(),
   });
   if (hosts.os.variant !== 'flatcar') {
     Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password, and altcos logs in only by key');

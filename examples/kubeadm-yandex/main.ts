@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, Findings, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
+import { ClusterApp, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, Kubeadm, KubernetesVersion } from 'kvorum/kubeadm';
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
@@ -22,20 +22,18 @@ const OFFICE = '203.0.113.0/24';
 
 /** Three masters in three zones and three workers, on the public Debian image. Clients reach the API through a public load balancer. */
 export function program(app: ClusterApp): MultiMasterCluster {
-  const cluster = new MultiMasterCluster(app, 'prod', {
+  return new MultiMasterCluster(app, 'prod', {
     replicas: 3,
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.34.3'),
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
       network: ClusterNetwork.flannel(),
-      drainWatches: true,
     }),
     infrastructure: new YandexCloud({
       folderId: 'b1g4c2a3g6vkffp3qacq',
       os: MachineOs.debian({ release: '13' }),
       imageFamily: 'debian-13',
       network: { cidr: '10.10.0.0/16' },
-      zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
       // With a public address, each master can be the jump host for SSH.
       masters: { cores: 4, memory: 8, publicAddresses: true },
       workers: { count: 3, cores: 4, memory: 16 },
@@ -57,10 +55,9 @@ export function program(app: ClusterApp): MultiMasterCluster {
         new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });
       },
     }),
+    login: { user: 'ops' },
     endpoint: new NodeLocalEndpoint({ name: 'api.prod.example.org', port: 7445 }),
   });
-  Findings.of(cluster).acknowledge('KV5764', 'the scripts need sudo without a password, and ops logs in only by key');
-  return cluster;
 }
 
 if (require.main === module) {

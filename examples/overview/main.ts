@@ -10,7 +10,7 @@ import {
 } from 'kvorum/balancer';
 import { Cni, Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import { EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
-import { Hostname, MachineConfig, MachineOs, UpdateReboots } from 'kvorum/machine';
+import { Hostname, MachineConfig, MachineOs } from 'kvorum/machine';
 import { WorkerInstance, YandexNetwork, YandexProvider } from 'kvorum/yandex';
 
 const app = new ClusterApp();
@@ -48,12 +48,11 @@ const programs = BalancerPrograms.container({
   haproxy: 'docker.io/library/haproxy:3.2.21',
   keepalived: 'docker.io/osixia/keepalived:2.3.4',
 });
-for (const [i, { name }] of hosts.entries()) {
+for (const { name } of hosts) {
   const machine = new MachineConfig(app, name, {
     os: MachineOs.fedoraCoreOs({ ignition: '2.14.0' }),
     parts: [
       new Hostname(),
-      new UpdateReboots({ window: { day: i === 0 ? 'Tue' : 'Thu', start: '03:00' } }),
       new HaproxyService({ haproxy, programs }),
       new KeepalivedService({ keepalived: vip.keepalived(name), programs }),
     ],

@@ -7,7 +7,7 @@ import type { Part } from './program-part';
 /** `cluster.ts`: the cluster that the choices describe. */
 export function clusterProgram(choices: Choices): string {
   const parts = choices.distribution === 'kubeadm' ? kubeadmParts(choices) : deckhouseParts(choices);
-  const own = { kvorum: ['MultiMasterCluster', 'type ClusterApp'], 'kvorum/audit': ['AuditPolicy'] };
+  const own = { kvorum: ['MultiMasterCluster', 'type ClusterApp'] };
   const above = parts.flatMap((part) => part.above ?? []);
   return `${renderImports([own, ...parts.map((part) => part.imports)])}${above.map((text) => `\n${text}`).join('')}
 /** The cluster. Replace the example values with yours: errors say which ones cannot work, and how to fix them. */
@@ -17,7 +17,6 @@ ${renderFunction(choices, parts)}`;
 function renderFunction(choices: Choices, parts: readonly Part[]): string {
   const construct = `new MultiMasterCluster(app, '${choices.cluster}', {
   replicas: ${choices.masters},
-  audit: AuditPolicy.recommended(),
 ${parts.map(({ code }) => indent(code, 2)).join('')}});
 `;
   const after = parts.flatMap((part) => part.after ?? []).join('');

@@ -1,8 +1,7 @@
 import { DeckhouseRelease } from '../../deckhouse/release';
-import { newZones } from '../../deckhouse/rules/yandex/zones';
 import type { Choices } from './choices';
 import type { Part } from './program-part';
-import { login, numbers, quoteItems, sshPublicKey } from './program-part';
+import { login, numbers, sshPublicKey } from './program-part';
 
 const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' }";
 const WHY_A_WORKER = '// Until it has a worker, Deckhouse makes no nightly backup, and runs one replica of itself.';
@@ -19,7 +18,7 @@ login: { user: 'ubuntu', jumpHost: 'ubuntu@jump.example.org' },
 export function deckhouseParts(choices: Choices): readonly Part[] {
   return choices.infrastructure === 'hosts'
     ? [distribution(choices), sshHosts(choices), login('ubuntu')]
-    : [distribution(choices), sshPublicKey(choices), dhctlYandex(choices), JUMP_HOST];
+    : [distribution(choices), sshPublicKey(choices), dhctlYandex(), JUMP_HOST];
 }
 
 function distribution({ release, infrastructure: machines }: Choices): Part {
@@ -33,7 +32,7 @@ function distribution({ release, infrastructure: machines }: Choices): Part {
     code: `distribution: new Deckhouse({
   release: DeckhouseRelease.of('${withNewestPatch(release)}'),
   // Later patches are installed automatically. A minor release waits until you change \`release\`, and apply that.
-  deckhouse: { releaseChannel: 'Stable', update: { mode: 'AutoPatch' } },
+  deckhouse: { releaseChannel: 'Stable' },
   ${DeckhouseRelease.of(release).has('networksInControlPlaneManager') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
 ${network}}),
 `,
@@ -60,7 +59,7 @@ ${rows.join('')}  ],
   };
 }
 
-function dhctlYandex({ release }: Choices): Part {
+function dhctlYandex(): Part {
   return {
     imports: { kvorum: ['SecretValue'], 'kvorum/deckhouse': ['DhctlYandexCloud'] },
     code: `infrastructure: new DhctlYandexCloud({
@@ -73,7 +72,6 @@ function dhctlYandex({ release }: Choices): Part {
   // The network of your jump host. dhctl adds its own subnets, from a range that the network does not use yet.
   existingNetworkID: 'enp0example0network0',
   nodeNetworkCIDR: '10.0.0.0/22',
-  zones: [${quoteItems(newZones(DeckhouseRelease.of(release)))}],
   masters: {
     instanceClass: {
       cores: 4,

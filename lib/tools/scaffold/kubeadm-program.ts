@@ -1,4 +1,3 @@
-import { NEW_ZONES } from '../../yandex/facts/zones';
 import type { Choices } from './choices';
 import { clusterVariable, needsSshKey } from './choices';
 import type { Part } from './program-part';
@@ -45,7 +44,7 @@ export function kubeadmParts(choices: Choices): readonly Part[] {
 }
 
 function distribution({ release, os }: Choices): Part {
-  const { imports, code } = os === 'flatcar' ? REBOOTS : runtime(release);
+  const { imports, code } = os === 'flatcar' ? IN_IMAGE : runtime(release);
   const names = ['ClusterNetwork', 'ClusterSecrets', 'Kubeadm', 'KubernetesVersion'];
   return {
     imports: { 'kvorum/kubeadm': [...names, ...(imports['kvorum/kubeadm'] ?? [])] },
@@ -54,29 +53,13 @@ function distribution({ release, os }: Choices): Part {
   // Create them with \`npx kvorum secrets init secrets\`.
   secrets: ClusterSecrets.fromDirectory('secrets'),
   network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
-  // The CIS benchmark, verified kubelets, Pod Security baseline, and automatic certificate renewal.
-  hardening: true,
-  // /etc/hosts lists only the masters and the host itself, so a new worker changes no other worker.
-  hostsFile: 'masters',
-  // A stopping API server ends its watches, instead of waiting a minute for them.
-  drainWatches: true,
 ${code}}),
-// A snapshot every six hours, on the masters. Add offCluster to copy them to another place, too.
-// A backup must leave 17 % of the disk free, because the kubelet evicts Pods below 15 %.
-etcd: { backup: { minimumFree: 17 } },
-// The namespace of the cluster's manifests. The backup needs privileged Pods.
-namespace: 'kube-system',
 `,
   };
 }
 
-/** The props of `Kubeadm` for a system that updates itself. */
-const REBOOTS: Part = {
-  imports: {},
-  code: `  // Only the runbooks update-hosts and update-masters reboot the masters for updates, one at a time.
-  masterReboots: 'runbook',
-`,
-};
+/** A system whose image has the runtime needs no props for it. */
+const IN_IMAGE: Part = { imports: {}, code: '' };
 
 /** The props of `Kubeadm` for a system whose containerd package may be too old. */
 function runtime(release: string): Part {
@@ -95,30 +78,22 @@ ${rows.join('')}  }),
 function infrastructure(choices: Choices): readonly Part[] {
   if (!needsSshKey(choices)) return [existingHosts(choices)];
   const machines = { hosts: ignitionHosts, libvirt, yandex }[choices.infrastructure];
-  return [sshPublicKey(choices), operator(choices), machines(choices)];
+  return [sshPublicKey(choices), operator(), machines(choices)];
 }
 
 /** Declares `parts`, for machines that start without a user. */
-function operator(choices: Choices): Part {
-  const isFlatcar = choices.os === 'flatcar';
-  const reboots = `  // No host reboots by itself. Run \`npx kvorum run update-hosts\` regularly: it drains each node first.
-  new UpdateReboots({ window: 'never' }),
-`;
+function operator(): Part {
   return {
-    imports: {
-      kvorum: ['Findings'],
-      'kvorum/machine': ['LoginUser', 'SudoRules', 'TimeSync', ...(isFlatcar ? ['UpdateReboots'] : [])],
-    },
+    imports: { 'kvorum/machine': ['LoginUser', 'SudoRules', 'TimeSync'] },
     above: `/** What every machine gets in addition to Kubernetes. */
 const parts = [
   new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
   // Scripts log in as this user, and cannot type a password.
   new SudoRules({ name: 'ops', rules: [{ user: 'ops', commands: 'ALL', noPassword: true }] }),
   new TimeSync({ servers: ['0.pool.ntp.org', '1.pool.ntp.org'] }),
-${isFlatcar ? reboots : ''}];
+];
 `,
     code: '',
-    after: `Findings.of(${clusterVariable(choices)}).acknowledge('KV5764', 'runbooks need sudo without a password, and ops logs in only by key');\n`,
   };
 }
 
@@ -198,7 +173,7 @@ ${rows.join('')}  ],
   };
 }
 
-function yandex({ os, cluster }: Choices): Part {
+function yandex({ os }: Choices): Part {
   return {
     imports: { cdktf: ['S3Backend'], 'kvorum/machine': ['MachineOs'], 'kvorum/yandex': ['YandexCloud'] },
     above: `/** The folder in the cloud that gets all resources. */
@@ -224,9 +199,6 @@ const state = {
   os: ${SYSTEMS[os].os},
   imageFamily: '${SYSTEMS[os].family}',
   network: { cidr: '10.0.0.0/16' },
-  zones: [${quoteItems(NEW_ZONES)}],
-  // Host names in the cloud's DNS must be unique in a network.
-  hostnamePrefix: '${cluster}',
   // The disks exceed the SSD quota of a new cloud. Have it raised, then add it here, such as quotas: { ssd: 400 }.
   masters: { cores: 4, memory: 8, publicAddresses: true },
   workers: { count: 3, cores: 4, memory: 16 },

@@ -8,18 +8,21 @@ import { CloudProject } from './cloud-project';
 jest.setTimeout(1_800_000);
 
 const ZONE = 'ru-central1-a';
-const OWN_STACK = `const base = new TerraformStack(app, 'base');
+const OWN_STACK = `=> {
+  const base = new TerraformStack(app, 'base');
   new YandexProvider(base, 'yandex', { folderId: '${FOLDER_ID}' });
   new S3Backend(base, { ...state, key: 'base.tfstate' });
   const { id: networkId } = new VpcNetwork(base, 'network', { name: 'shared' });
   const cidr = '10.0.0.0/24';
   const subnet = new VpcSubnet(base, 'subnet', { name: 'shared-a', networkId, zone: '${ZONE}', v4CidrBlocks: [cidr] });
   const network = YandexNetwork.fromIds({ networkId, subnets: [{ zone: '${ZONE}', id: subnet.id, cidr }] });
-  const prod = `;
-const ADDED_RESOURCES = `const stackOf = (id: string) => app.node.findAll().find(({ node }) => node.id === id);
+  const prod = new MultiMasterCluster`;
+const ADDED_RESOURCES = `  const stackOf = (id: string) => app.node.findAll().find(({ node }) => node.id === id);
   new VpcSecurityGroup(stackOf('prod-network'), 'vpn', { name: 'vpn', networkId });
   new ComputeDisk(stackOf('prod-workers'), 'logs', { name: 'logs', zone: '${ZONE}', size: 10 });
-  return prod;`;
+  return prod;
+};
+`;
 
 describeConformance("apply.sh next to the user's resources", fakeCloudNeeds, () => {
   const home = newFolder();
@@ -41,9 +44,9 @@ describeConformance("apply.sh next to the user's resources", fakeCloudNeeds, () 
         '{ YandexCloud }',
         '{ ComputeDisk, VpcNetwork, VpcSecurityGroup, VpcSubnet, YandexCloud, YandexNetwork, YandexProvider }',
       ],
-      ['const prod = ', OWN_STACK],
-      ['return prod;', ADDED_RESOURCES],
-      [/network: \{ cidr[^]*?zones: .*/, 'network,'],
+      [/=>\s+new MultiMasterCluster/, OWN_STACK],
+      [/$/, ADDED_RESOURCES],
+      [/network: \{ cidr.*/, 'network,'],
       ['replicas: 3', 'replicas: 1'],
       ['count: 3', 'count: 1'],
       ['publicAddresses: true', `publicAddresses: ['${reserved}']`],

@@ -24,9 +24,8 @@ describeJourney('self-forming', {}, (journey, step) => {
 
   step('no master takes the virtual IP without an API server', async () => {
     await hosts.init();
-    journey.addProps("phase: 'bootstrap', kubelet: { maxPods: 55 }");
+    journey.addProps("phase: 'bootstrap', hardening: false, kubelet: { maxPods: 55 }");
     journey.edit(
-      ['hardening: true,', ''],
       ['{ NodeLocalEndpoint }', '{ KeepalivedEndpoint }'],
       ['new NodeLocalEndpoint({', "new KeepalivedEndpoint({ on: 'masters',"],
       ['public: {', '...{'],

@@ -17,7 +17,7 @@ describeJourney('move-hosts', {}, (journey, step) => {
 
   step('creates a cluster', async () => {
     await hosts.init();
-    journey.edit(['hardening: true,', '']);
+    journey.addProps('hardening: false');
     await hosts.install();
   });
 

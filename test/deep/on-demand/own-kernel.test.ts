@@ -31,7 +31,8 @@ describeJourney('kernel', {}, (journey, step) => {
     await journey.boot('master-0');
     await journey.init('--masters 1');
     journey.useMirrors();
-    journey.edit([WORKER, ''], ['hardening: true,', '']);
+    journey.edit([WORKER, '']);
+    journey.addProps('hardening: false');
     await journey.install();
     await guest('create', 'worker-0', `${NUMBERS['worker-0']}`);
     await guest('on', 'worker-0');

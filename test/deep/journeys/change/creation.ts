@@ -27,7 +27,7 @@ export function createCluster(journey: Journey, step: Step): void {
     await journey.boot(...NODES);
     await journey.init();
     journey.useMirrors();
-    journey.edit(['hardening: true,', '']);
+    journey.addProps('hardening: false');
     await journey.reader.type('npm run synth');
     const [, fingerprint] = (await third.exec('ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub')).split(' ');
     await expectFailure(`${INSTALLER} --check`, `master-2 10.0.0.12 ssh-ed25519 ${fingerprint}`, 'stdout');

@@ -13,7 +13,7 @@ export function harden(journey: Journey, step: Step): void {
 
   step('hardening lists the Pods that would be rejected, and only warns until the operator agrees', async () => {
     await journey.kubectl(`${privilegedPod('default')} -- sleep 3600`);
-    journey.addProps('hardening: true');
+    journey.edit(['hardening: false', 'hardening: true']);
     expect(await journey.reader.type('! npx kvorum apply --yes < /dev/null')).toMatch(
       /ok +kubelets:[^]*ok +settings-master-0:[^]*privileged: privileged[^]*It was not confirmed/,
     );

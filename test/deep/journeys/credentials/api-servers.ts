@@ -36,7 +36,10 @@ export function changeApiServers(journey: Journey, step: Step): void {
     expect(await askEach(byNewName)).toEqual(['refused']);
     journey.addProps(`oidc: ${JSON.stringify({ issuerUrl: issuer.url, clientId: 'kubernetes', ca: issuer.ca })}`);
     journey.addProps("certSANs: ['tunnel.example.org', '203.0.113.7']");
-    journey.edit(['{ AuditPolicy }', '{ AuditPolicy, AuditRule }'], ['recommended()', 'of([AuditRule.metadata()])']);
+    journey.edit(
+      [/^/, "import { AuditPolicy, AuditRule } from 'kvorum/audit';\n"],
+      ['distribution:', 'audit: AuditPolicy.of([AuditRule.metadata()]),\ndistribution:'],
+    );
     await journey.killAt('reconfigure-control-plane', 'certificate-master-1');
     await journey.apply();
     expect(await askEach(byNewName)).toEqual(['ok']);
