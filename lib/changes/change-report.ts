@@ -198,7 +198,7 @@ function formatValues({ property, before, after, effect }: Change): string {
   return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
 }
 
-/** The lines that were added to or removed from a text, such as a Corefile. Undefined for values of one line, or if none was. */
+/** The lines that were added to or removed from a string, such as a Corefile. Undefined for values of one line, or if none was. */
 function linesThatDiffer(before: unknown, after: unknown): string | undefined {
   if (typeof before !== 'string' || typeof after !== 'string' || !`${before}${after}`.includes('\n')) return undefined;
   const [from = [], to = []] = [before, after].map((text) => text.match(/\S(?:.*\S)?/g) ?? []);

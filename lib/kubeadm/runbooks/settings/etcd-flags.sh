@@ -1,7 +1,7 @@
 # Shell functions for a master.
 functions() {
   manifest=/etc/kubernetes/manifests/etcd.yaml
-  # The etcdctl on the path may have ended with the container of the previous etcd.
+  # The etcdctl on the path may have been in the container of the previous etcd.
   member_serves() (
     PATH=$PATH:/proc/$(pgrep -o -x etcd || true)/root/usr/local/bin
     serves "$address"
