@@ -19,17 +19,18 @@ const LIST_VERSIONS = BASH.lines('list_versions');
 export function restoreAddon(cluster: KubeadmRunbookCluster): Procedure {
   const { kubeProxyMode: mode, masterNames } = cluster;
   const addons = cluster.controlPlane?.accepted.addons;
-  const fields = addons === undefined ? mode && { mode } : { mode: 'iptables', ...addons.kubeProxy };
+  const fields = addons === undefined ? { mode } : { mode: 'iptables', ...addons.kubeProxy };
   const document = {
     apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
     kind: 'KubeProxyConfiguration',
-    ...(fields || {}),
+    ...fields,
   };
   const planned = BASH.lines('planned_objects', {
     api: kubeadmApi(cluster),
-    proxy_configuration: fields
-      ? BASH.lines('proxy_configuration', { document: quoteBashWord(JSON.stringify(document)) })
-      : '',
+    proxy_configuration:
+      fields.mode !== undefined
+        ? BASH.lines('proxy_configuration', { document: quoteBashWord(JSON.stringify(document)) })
+        : '',
     dns_settings: editDnsManifest(addons?.coreDns),
   });
   return {
