@@ -44,6 +44,26 @@ test.each([
   expect(script.match(/^\w+(?=\(\))/gm)).toEqual([...kept, 'own']);
 });
 
+describe('a constant that several blocks of hosts set', () => {
+  const blocks = ['ls', 'du'].map((command) => onHost(`folder=/var/a\n${command} "$folder"`));
+
+  test('is set once', () => {
+    const shared = new SharedFunctions(blocks);
+    expect([shared.hostCode, shared.removeFrom(blocks[0]!)]).toEqual(['folder=/var/a\n', onHost('ls "$folder"')]);
+  });
+
+  test.each(['folder=/var/b', 'folder+=/b', 'read -r folder', 'ls "${folder-.}"'])(
+    'stays in place if another block has %j',
+    (code) => {
+      expect(new SharedFunctions([...blocks, onHost(code)]).hostCode).toBe('');
+    },
+  );
+
+  test('stays in place if the workstation sends a variable of that name', () => {
+    expect(new SharedFunctions(blocks, ['folder']).hostCode).toBe('');
+  });
+});
+
 test('a second definition is noticed', () => {
   expect(repeatedFunctions(`${GREET}  greet() { :; }`)).toEqual(['greet']);
 });

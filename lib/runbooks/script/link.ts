@@ -1,9 +1,10 @@
 /**
  * Makes one script of self-contained steps. Each command of a step defines the functions that it calls, so that an
- * operator can paste it from the document. A script defines each function once, and only if something calls it.
+ * operator can paste it from the document. A script defines each function once, and only if something calls it. It
+ * sets each constant of hosts once, too.
  */
 
-/** A function at the margin of some code. */
+/** A function or a constant at the margin of some code. */
 interface Definition {
   readonly name: string;
   /** Its lines, with the comment above it, and with the last line break. */
@@ -57,7 +58,7 @@ function remove(code: string, definitions: readonly Definition[]): string {
   const byName = Map.groupBy(definitions, ({ name }) => name);
   let kept = '';
   let position = 0;
-  for (const { 0: name, index } of code.matchAll(/^\w+(?=\(\) )/gm)) {
+  for (const { 0: name, index } of code.matchAll(/^\w+(?=\(\) |=)/gm)) {
     for (const { text, commentLength } of byName.get(name) ?? []) {
       const start = index - commentLength;
       if (start < position || !code.startsWith(text, start)) continue;
@@ -79,15 +80,33 @@ function findRepeated(blocks: readonly string[]): readonly Definition[] {
   });
 }
 
+/** A path or a list of words. */
+const CONSTANT = /^(\w+)=(?:\/[\w/.-]+|\([\w ]+\))\n/gm;
+
+/** The variables that several blocks set to one value, and that can have no other. */
+function findConstants(blocks: readonly string[], sent: readonly string[]): readonly Definition[] {
+  const code = `${blocks.join('\n')}\n`;
+  return [...Map.groupBy(code.matchAll(CONSTANT), ([text]) => text)].flatMap(([text, copies]) => {
+    const name = copies[0]![1]!;
+    const other = new RegExp(`\\b${name}\\+?=|\\b(?:read|for|local)\\b[^\\n;$]* ${name}\\b|\\$\\{${name}:?[-+]`);
+    const isConstant = !sent.includes(name) && !other.test(code.replaceAll(text, ''));
+    return copies.length > 1 && isConstant ? [{ name, text, commentLength: 0 }] : [];
+  });
+}
+
 /** The functions that several pieces of a script define. */
 export class SharedFunctions {
   private readonly onHosts: readonly Definition[];
   private readonly onWorkstation: readonly Definition[];
 
-  /** @param pieces Code for the workstation, with here-documents for hosts. */
-  public constructor(pieces: readonly string[]) {
+  /**
+   * @param pieces Code for the workstation, with here-documents for hosts.
+   * @param sent The variables that hosts get from the workstation.
+   */
+  public constructor(pieces: readonly string[], sent: readonly string[] = []) {
     const parts = pieces.map(splitByPlace);
-    this.onHosts = findRepeated(parts.flatMap((all) => all.filter((_, i) => i % 2 === 1)));
+    const hostBlocks = parts.flatMap((all) => all.filter((_, i) => i % 2 === 1));
+    this.onHosts = [...findConstants(hostBlocks, sent), ...findRepeated(hostBlocks)];
     this.onWorkstation = findRepeated(parts.flatMap((all) => all.filter((_, i) => i % 2 === 0)));
   }
 

@@ -15,10 +15,8 @@ if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 # Under `kvorum apply`, this would read as the result of the whole run.
 if [ -z "$changed" ] && ! is_under_apply; then tell 'Nothing in the cluster had to be changed.'; fi
-# @verify_repair@
 # The journal is closed first, because status.sh tolerates differences while a runbook is unfinished.
-exit_code=0
-verify_repair || exit_code=$?
+verify_repair && exit_code=0 || exit_code=$?
 last_message=@last@
 # @last_if_unchanged@
 # @last_under_apply@

@@ -80,7 +80,7 @@ export function renderScript(input: ScriptInput): string {
   );
   const warning = unusedSpaceWarning(cluster, steps);
   const hostKeys = hostKeyPrompts(cluster, steps);
-  const shared = new SharedFunctions([...kinds.flatMap(codeOf), input.opening]);
+  const shared = new SharedFunctions([...kinds.flatMap(codeOf), input.opening], sentVariables(input));
   const messages = [...steps.flatMap(wordsOf), ...identityMessages, ...extractBashMessages(warning + hostKeys)];
   const library = [
     renderDefinitions(input, shared.hostCode),
@@ -103,6 +103,7 @@ export function renderScript(input: ScriptInput): string {
       harmless_ids: HARMLESS_STEP_IDS.source,
       refuse: defineFail({ name: 'refuse', prefix: '$operation: ', code: 10 }),
     }),
+    VERIFY_REPAIR,
     ...(hostKeys === '' ? [] : [hostKeys]),
     part(stepsPart),
   ];
@@ -116,7 +117,6 @@ export function renderScript(input: ScriptInput): string {
     part(planPart, {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
       warning,
-      verify_repair: VERIFY_REPAIR,
       last: formatMessage(afterwards.en),
       last_if_unchanged:
         ifUnchanged === afterwards
@@ -166,17 +166,21 @@ function renderHeader({ cluster, operation, purpose, options, notice = cluster.p
   return `#!/usr/bin/env bash\n${toComment(lines.join('\n'))}`;
 }
 
-function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
-  const { cluster, operation, hash, options, variables, newHosts, runsEtcd, steps } = input;
-  const { name, etcd, hasEtcd } = cluster;
-  const tools = new Set(['etcdctl', etcd.snapshotTool, ...(runsEtcd ? ['etcd'] : [])]);
+/** The variables that hosts get. */
+function sentVariables({ cluster: { hasEtcd }, options, variables, steps }: ScriptInput): readonly string[] {
   const printed = steps.flatMap(({ commands }) => commands.flatMap((one) => ('prints' in one ? [one.prints!] : [])));
   const own = [
     'cluster',
     ...(hasEtcd ? ['etcd', 'tools'] : ['avoid']),
     ...['addresses', 'its_name', 'its_address', 'given_seconds', 'KVORUM_NAMES'],
   ];
-  const shared = [...new Set([...own, ...options.map(variableOf), ...variables, ...printed])];
+  return [...new Set([...own, ...options.map(variableOf), ...variables, ...printed])];
+}
+
+function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
+  const { cluster, operation, hash, newHosts, runsEtcd } = input;
+  const { name, etcd, hasEtcd } = cluster;
+  const tools = new Set(['etcdctl', etcd.snapshotTool, ...(runsEtcd ? ['etcd'] : [])]);
   return [
     requirements(10),
     '',
@@ -193,7 +197,7 @@ function renderDefinitions(input: ScriptInput, stepFunctions: string): string {
     identityQuestion(cluster),
     addresses(cluster, newHosts),
     '# Hosts get these variables.',
-    `shared=${quoteBashWord(shared.join(' '))}`,
+    `shared=${quoteBashWord(sentVariables(input).join(' '))}`,
     hostFunctions(cluster, ['answer', 'is_known'], stepFunctions),
   ].join('\n');
 }

@@ -96,10 +96,7 @@ stop_if_requested() {
   exit 0
 }
 # step ID KIND SECONDS HOSTS TITLE ROLLBACK [PHRASE [HINT]]: checks, acts, and waits until the check passes.
-step() {
-  local diagnosis=("diagnose_$2" "${4%% *}")
-  with_progress "$1" run_step "$@"
-}
+step() { diagnosis=("diagnose_$2" "${4%% *}") && with_progress "$1" run_step "$@"; }
 run_step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' has_begun='' shown='' failures=0 is_harmless title goal=''
   local repeats=0 next_report=0 log_size output interacts='' all_hosts host

@@ -126,7 +126,7 @@ function renderChecks(cluster: RunbookCluster): readonly string[] {
     part(quorum, { ...values, installer, may_lose_more: canLoseMore(cluster) ? 'yes' : '' }),
     ...(hasEtcd
       ? [
-          part(etcdViews, values),
+          part(etcdViews, { ...values, stop_etcd: stopEtcd }),
           part(etcdMembers, { ...values, credentials: etcdCredentials(cluster), stop_etcd: stopEtcd }),
         ]
       : []),

@@ -7,18 +7,18 @@ MANY_HOSTS='(,[^,]*){10}'
 # name_findings_in_advice: gives each advised runbook its --fixes. Findings that one command repairs share a name, so that it is advised once.
 name_findings_in_advice() {
   local i advice key name keys=()
-  declare -A places=()
+  declare -A hosts_by_key=()
   for i in "${!finding_ids[@]}"; do
     advice=${finding_messages[i]}${finding_alternatives[i]}
     if [[ $advice != *"$FIXES_TAG"* ]]; then continue; fi
     advice=${advice#*"$RUNBOOK_TAG"}
     key="${finding_ids[i]} ${finding_subjects[i]} ${advice%"$FIXES_TAG"*}"
     keys[i]=$key
-    if [[ ! ${places[$key]-} =~ $MANY_HOSTS ]]; then places[$key]=$(add_name "${places[$key]-}" "${finding_places[i]}"); fi
+    if [[ ! ${hosts_by_key[$key]-} =~ $MANY_HOSTS ]]; then hosts_by_key[$key]=$(add_name "${hosts_by_key[$key]-}" "${finding_places[i]}"); fi
   done
   for i in "${!keys[@]}"; do
     key=${keys[i]} name=${finding_ids[i]}
-    if [[ -n ${places[$key]} && ! ${places[$key]} =~ $MANY_HOSTS ]]; then name+=@${places[$key]// /}; fi
+    if [[ -n ${hosts_by_key[$key]} && ! ${hosts_by_key[$key]} =~ $MANY_HOSTS ]]; then name+=@${hosts_by_key[$key]// /}; fi
     # Any other subject would need quotes.
     if [[ ${finding_subjects[i]} =~ ^[A-Za-z0-9._/-]+$ ]]; then name+=:${finding_subjects[i]}; fi
     finding_messages[i]=${finding_messages[i]//"$FIXES_TAG"/ --fixes $name}
@@ -104,7 +104,7 @@ verify_repair() {
   while :; do
     # Each round has its own answers. In the condition of an `if`, bash would continue after a command that fails.
     set +e
-    (set -e; work=$(mktemp -d "$work/round.XXXXXX"); check_repair) > "$work/result"
+    (set -e; work=$(mktemp -d "$work/round.XXXXXX") check_repair) > "$work/result"
     result=$?
     set -e
     if [ "$result" = 0 ]; then tell 'ok    fixed: status no longer finds %s' "$verified" && return; fi

@@ -195,6 +195,10 @@ end_if_it_works() {
 answer serves "$address"
 HOST
 )
-    if [ "$answer" = yes ]; then say "$dead works: there is nothing to replace." && exit 0; fi
+    if [ "$answer" = yes ]; then
+      say "$dead works: there is nothing to replace."
+      if [ "$mode" = run ]; then verify_repair; fi
+      exit
+    fi
   fi
 }

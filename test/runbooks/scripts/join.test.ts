@@ -17,6 +17,8 @@ afterEach(() => world.end());
 
 test("while kubeadm waits, the terminal shows the kubelet's error; the bindings were restored before", async () => {
   world.knowMembers(hosts(2));
+  world.keep('nodes', 'master-3 10.0.0.3\n');
+  world.remove('disks/10.0.0.3/etcd');
   world.write('10.0.0.3', 'journal-kubelet', JOURNAL.join(''));
   world.override('kubectl', `'config view -o '*) echo https://api:6443 ;;`);
   world.override(
@@ -25,13 +27,13 @@ test("while kubeadm waits, the terminal shows the kubelet's error; the bindings 
     'join '*)
       cp "$LAB/reconciled" "$LAB/reconciled-before"
       until [ -e "$LAB/seen" ]; do command sleep 0.1; done
+      touch "$DISK/etcd"
       echo "a2, started, master-3, https://10.0.0.3:2380, https://10.0.0.3:2379, false" >> "$LAB/members" ;;`,
   );
   // Progress lines follow the real clock.
-  const script = onlySteps(planOf(Operation.replaceMaster(), kubeadmShape(3)).script(), /^join$/).replace(
-    '"$2" -ge 45',
-    '"$2" -ge 1',
-  );
+  const script = onlySteps(planOf(Operation.replaceMaster(), kubeadmShape(3)).script(), /^join$/)
+    .replace('join_master 900', 'join_master 5')
+    .replace('"$2" -ge 45', '"$2" -ge 1');
   const typed = {
     after: `      the last error of the kubelet: ${DENIED}\n`,
     line: '',

@@ -38,6 +38,7 @@ export const REPAIRS: Readonly<Record<string, string>> = {
     'пока нельзя: это удалит работающие поды, а %s не сможет запустить их снова. Сначала исправьте этот узел, затем повторите проверку: %s',
   'not yet, because that deletes running Pods, and the API rejects new ones. Fix that first, then check again: %s':
     'пока нельзя: это удалит работающие поды, а API отклоняет новые. Сначала устраните это, затем повторите проверку: %s',
+  'Stop the member: %s. Then replace it. %s': 'Остановите участника: %s. Затем замените его. %s',
   'Check that the registry has the image, and that the host can reach it. The kubelet keeps trying, so then check again: %s':
     'Проверьте, что образ есть в registry и что он доступен с хоста. kubelet продолжает попытки, поэтому затем повторите проверку: %s',
   '%s. If the name of the image was changed: %s': '%s. Если имя образа было изменено: %s',

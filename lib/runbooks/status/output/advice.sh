@@ -13,17 +13,18 @@ kubectl_command() { as_command "$own_kubectl $1"; }
 # always has the path.
 plain_runbook() { as_command "$RUNBOOK_TAG$1$RUNBOOK_TAG./$1.sh${2:+ $2}"; }
 # tagged_runbook NAME [ARGUMENTS]: the command of a repair, which ends by checking that the finding is gone.
-tagged_runbook() { as_command "$(plain_runbook "$@")$FIXES_TAG"; }
+tagged_runbook() {
+  local restarted=''
+  case $1 in
+    renew-certificates | reconfigure-control-plane | change-etcd-servers) restarted=$masters ;;
+    upgrade-kubernetes | update-hosts) restarted="$masters $workers" ;;
+  esac
+  unless_stuck host-network "$(as_command "$(plain_runbook "$@")$FIXES_TAG")" "$restarted"
+}
 status_command=$(plain_runbook status)
 # runbook NAME ARGUMENTS OTHERWISE: the command of a runbook, or other advice if the cluster does not have it.
 runbook() {
-  local restarted=''
-  if [ ! -e "$folder/$1.sh" ]; then echo "$3" && return; fi
-  case $1 in
-    renew-certificates | reconfigure-control-plane | change-etcd-servers) restarted=$masters ;;
-    upgrade-kubernetes) restarted="$masters $workers" ;;
-  esac
-  unless_stuck host-network "$(tagged_runbook "$1" "$2")" "$restarted"
+  if [ -e "$folder/$1.sh" ]; then tagged_runbook "$1" "$2"; else echo "$3"; fi
 }
 # The nodes that cannot start Pods: `any`, or only those that need the `pod-network`.
 declare -A stuck_nodes=()

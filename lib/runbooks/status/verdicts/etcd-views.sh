@@ -123,7 +123,7 @@ echo "$found"
 HOST
 }
 check_hashes() {
-  local place revision hash compacted majority
+  local place revision hash compacted majority advice
   declare -A values=() compactions=()
   if [ ! -e "$work/hashes" ] || [ -n "$slowest" ]; then return; fi
   for host in "${in_quorum[@]}"; do
@@ -146,7 +146,10 @@ check_hashes() {
   fi
   for host in "${!values[@]}"; do
     if [ "${values[$host]}" = "$majority" ]; then continue; fi
-    found etcd-data-differs "$RANK_DAMAGED_STATE" problem "$host" 'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s' "$revision" "${values[$host]}" "$majority" "$(replace_master)"
+    advice=$(replace_master)
+    # The runbook leaves a member alone that answers.
+    if [[ $advice = *"$FIXES_TAG"* ]]; then advice=$(tell 'Stop the member: %s. Then replace it. %s' "$(at "$host" '@stop_etcd@')" "$advice"); fi
+    found etcd-data-differs "$RANK_DAMAGED_STATE" problem "$host" 'its etcd data differs from that of the majority at revision %s (hash: %s, theirs: %s). %s' "$revision" "${values[$host]}" "$majority" "$advice"
   done
 }
 

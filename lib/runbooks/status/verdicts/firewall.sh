@@ -40,10 +40,10 @@ accept_forwarding() {
 }
 # VXLAN has no authentication, so only the nodes may reach its port.
 accept_tunnel() {
-  local one nodes sources='' port=${answers[$host tunnel-port]}
-  read -ra nodes <<< "$masters $workers"
-  for one in "${nodes[@]:0:32}"; do sources+=,$(address_of "$one" || true); done
-  if [[ ${#nodes[@]} -gt 32 || ! $sources =~ ^(,[0-9.]+)+$ ]]; then sources=NETWORK_OF_THE_NODES; fi
+  local one all_hosts sources='' port=${answers[$host tunnel-port]}
+  read -ra all_hosts <<< "$masters $workers"
+  for one in "${all_hosts[@]:0:32}"; do sources+=,$(address_of "$one" || true); done
+  if [[ ${#all_hosts[@]} -gt 32 || ! $sources =~ ^(,[0-9.]+)+$ ]]; then sources=NETWORK_OF_THE_NODES; fi
   case $program in
     nft) echo "nft insert rule $family $table $chain ip saddr { ${sources#,} } udp dport $port accept" ;;
     *) echo "$program -I $chain -s ${sources#,} -p udp --dport $port -j ACCEPT" ;;

@@ -17,7 +17,7 @@ find_stuck_nodes() {
     if [[ $program =~ ^(runc|containerd-shim) || (-n $place && $place != '@data_dir@') ]] || { [ -n "$pod" ] && ! is_network_error "$error"; }; then
       stuck_nodes[$host]=any
     elif [ -n "$pod$program${answers[$host flannel-lacks]-}${answers[$host stale-bridge]-}${answers[$host no-pod-addresses]-}" ]; then
-      stuck_nodes[$host]=pod-network
+      stuck_nodes[$host]='pod-network'
     fi
   done
 }
@@ -56,7 +56,7 @@ withhold_if_rejected() {
 }
 # unless_addon_stuck ADDON ADVICE: for advice that replaces all Pods of an add-on.
 unless_addon_stuck() {
-  local nodes='' role='flannel|other'
+  local affected='' role='flannel|other'
   if withhold_if_rejected "$ADMISSION_ERRORS"; then return; fi
   if [ "${#stuck_nodes[@]}" = 0 ]; then echo "$2" && return; fi
   if [ "$1" = coredns ]; then
@@ -65,6 +65,6 @@ unless_addon_stuck() {
   fi
   if [ "$1" = kube-proxy ]; then role=proxy; fi
   # A DaemonSet that is missing has no Pods to lose.
-  if grep -qE "^($role) " <<< "$(network_daemon_sets)"; then nodes=$(printf '%s\n' "${!stuck_nodes[@]}" | sort); fi
-  unless_stuck host-network "$2" "$nodes"
+  if grep -qE "^($role) " <<< "$(network_daemon_sets)"; then affected=$(printf '%s\n' "${!stuck_nodes[@]}" | sort); fi
+  unless_stuck host-network "$2" "$affected"
 }

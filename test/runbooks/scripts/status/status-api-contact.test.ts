@@ -56,7 +56,7 @@ test('kubeadm-config, which runbooks write, is not among the suspects', async ()
     (name) => `${time} kubectl-replace ConfigMap ${name} kube-system\n`,
   );
   world.keep('list-changes', changes.join(''));
-  world.answer(AT, REJECTED);
+  world.keep('list-pods', 'dns-pod a master-1 10.244.0.2 False\n');
   const { stdout } = await world.look();
   expect(stdout).toContain('configmap/coredns by kubectl-replace');
   expect(stdout).not.toContain('kubeadm-config');

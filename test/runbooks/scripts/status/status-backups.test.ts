@@ -24,7 +24,7 @@ test.each([
   world.answer(AT, `scheduled-backup kube-system etcd-backup ${answer}`);
   const repair = {
     runbooks: ['run-scheduled-backup'],
-    action: './run-scheduled-backup.sh --cron-job kube-system/etcd-backup',
+    action: `./run-scheduled-backup.sh --cron-job kube-system/etcd-backup --fixes ${id}:kube-system/etcd-backup`,
   };
   expect(JSON.parse((await world.look(['--json'])).stdout)).toMatchObject({
     exitCode,

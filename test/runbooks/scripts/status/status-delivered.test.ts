@@ -8,6 +8,7 @@ import { withRecord } from '../../../../lib/kubeadm/runbooks/host-state/compare'
 import { planOf } from '../../plan-of';
 import { kubeadmShape } from '../../shapes';
 import { recordHost } from '../recorded-host';
+import { withoutFixes } from './advised-repairs';
 import { MANIFESTS } from './status-hosts';
 import { StoredHosts } from './stored-hosts';
 
@@ -27,7 +28,12 @@ afterEach(() => world.end());
 /** The exit code, and the findings. */
 async function look(): Promise<readonly (string | number | null)[]> {
   const { code, stdout } = await world.look();
-  return [code, ...stdout.split('\n').filter((line) => line.startsWith('!'))];
+  return [
+    code,
+    ...withoutFixes(stdout)
+      .split('\n')
+      .filter((line) => line.startsWith('!')),
+  ];
 }
 const finding = (what: string, next = REPAIR): unknown => expect.stringMatching(new RegExp(`${what}.* ${next}$`));
 
@@ -58,7 +64,7 @@ test('changed, missing and added files are problems, also after another change w
 test('an edited manifest is one problem, until it is accepted', async () => {
   world.write(AT, `${MANIFESTS}/kube-scheduler.yaml`, 'metadata:\n  name: kube-scheduler\n# edited\n');
   const { code, stdout } = await world.look();
-  expect([code, ...stdout.match(/^[! ] .*/gm)!]).toEqual([
+  expect([code, ...withoutFixes(stdout).match(/^[! ] .*/gm)!]).toEqual([
     4,
     finding('the manifest of kube-scheduler differs', `${REPAIR} --manifest kube-scheduler`),
     finding('accept it instead', `add /${MANIFESTS}/kube-scheduler.yaml'`),

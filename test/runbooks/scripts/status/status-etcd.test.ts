@@ -80,7 +80,10 @@ describe('with different data', () => {
   test('the member that differs from the majority is replaced', async () => {
     world.write(SECOND, 'hash', '555');
     await world.expectVerdict(4, [
-      ['master-2: its etcd data differs from that of the majority', './replace-master.sh --dead master-2'],
+      [
+        'master-2: its etcd data differs from that of the majority',
+        "/etc/kubernetes/'. Then replace it. The data is safe on master-1 master-3 (revision 4530). ./replace-master.sh --dead master-2",
+      ],
     ]);
   });
 
@@ -105,7 +108,7 @@ describe('a learner that nobody has planned', () => {
   test('is removed by its ID, also while etcd is slow', async () => {
     world.keep('took', '400ms\n');
     expect((await findings())[0]).toMatch(
-      /^! etcd member f00d at 10\.0\.0\.9 .* a learner that has never started.* \.\/remove-etcd-member\.sh --id f00d$/,
+      /^! etcd member f00d at 10\.0\.0\.9 .* a learner that has never started.* \.\/remove-etcd-member\.sh --id f00d --fixes etcd-member-unplanned:f00d$/,
     );
   });
 

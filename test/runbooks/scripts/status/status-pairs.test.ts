@@ -1,6 +1,7 @@
 /** Two faults at once: there is always a next step, and no master is given up for what can be fixed. */
 import { sampleOf } from '../../../support/seed';
 import { kubeadmShape } from '../../shapes';
+import { withoutFixes } from './advised-repairs';
 import { CERTIFICATE } from './status-hosts';
 import { IS_UPDATING, StoredHosts } from './stored-hosts';
 
@@ -48,7 +49,9 @@ test.each(IS_UPDATING ? PAIRS : sampleOf(PAIRS))('%s, and %s', async (one, other
     ALL[one]!(world, '10.0.0.1');
     ALL[other]!(world, '10.0.0.2');
     const { code, stdout, stderr } = await world.look();
-    const lines = stdout.split('\n').filter((line) => line.startsWith('!'));
+    const lines = withoutFixes(stdout)
+      .split('\n')
+      .filter((line) => line.startsWith('!'));
     expect([stderr, lines.length > 0, [4, 5].includes(code!)]).toEqual(['', true, true]);
     const withoutStep = lines.filter(
       (line) => !/(\.\/[\w-]+\.sh[^.:?]*|ssh [\d.]+ '[^']+'.*|ssh [\d.]+ "[^"]+")$/.test(line),

@@ -225,6 +225,34 @@ const CASES: readonly Case[] = [
     ],
   },
   {
+    name: 'a node that joins, pulls and forwards nothing',
+    shape: ONE,
+    prepare: (world) => {
+      world.write(FIRST, 'etc/kubernetes/bootstrap-kubelet.conf');
+      world.write(FIRST, 'iptables', '*filter\n:FORWARD DROP [0:0]\n');
+      const error = 'failed to pull image \\"pause:3.10\\": not found';
+      world.write(
+        FIRST,
+        'journal-kubelet',
+        `E1 1 a.go:1] "CreatePodSandbox for pod failed" err="${error}" pod="a/b"\n`,
+      );
+    },
+    answers: [
+      'joining yes',
+      'drop-policy forward iptables ip filter FORWARD',
+      'failed-pull sandbox a/b pause:3.10 docker.io not found',
+    ],
+  },
+  {
+    name: 'the latest changes',
+    shape: ONE,
+    prepare: (world) => {
+      world.keep('list-pods', 'dns-pod a master-1 10.244.0.2 False\n');
+      world.keep('list-changes', `${new Date(world.createdAt).toISOString()} helm FlowSchema limit\n`);
+    },
+    answers: ['recent-change 0 helm flowschema/limit'],
+  },
+  {
     name: 'masters with an external etcd',
     shape: mastersAlone(3),
     prepare: (world) => world.stop(SECOND, 'kube-apiserver'),
@@ -276,6 +304,7 @@ test('these runs produce every kind of stored answer that stub hosts can compute
     ...['api-service', 'dns', 'flannel-lacks', 'lacks-program', 'large-packets', 'no-pod-addresses', 'other-network'],
     ...[
       'pod-dns',
+      'pod-dns-works',
       'scheduled-backup',
       'stale-bridge',
       'cordoned-node',

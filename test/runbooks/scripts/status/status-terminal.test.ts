@@ -68,8 +68,8 @@ describe('one cause is one finding', () => {
       world.log(address, 'kube-scheduler', `Error: ${address === THIRD ? 'no file' : 'bad flag'}`);
     }
     expect(await findings()).toEqual([
-      expect.stringMatching(/^! master-1, master-2: .*bad flag.* --node master-1$/),
-      '  Then for master-2: ./repair-host.sh --node master-2',
+      expect.stringMatching(/^! master-1, master-2: .*bad flag.* --node master-1 --fixes component-down@master-1$/),
+      '  Then for master-2: ./repair-host.sh --node master-2 --fixes component-down@master-2',
       expect.stringMatching(/^! master-3: .*no file/),
     ]);
     expect(await json()).toMatchObject([1, 2, 3].map((n) => ({ id: 'component-down', hosts: [`master-${n}`] })));
@@ -77,6 +77,7 @@ describe('one cause is one finding', () => {
 });
 
 describe('a changed file', () => {
+  const FIXES = '--fixes file-changed@master-1:/var/lib/kubelet/config.yaml';
   beforeEach(() => {
     world = new StoredHosts(ONE);
     world.write(FIRST, 'var/lib/kubelet/config.yaml', 'maxPods: 50\n');
@@ -87,7 +88,7 @@ describe('a changed file', () => {
   test('has each command whole, on its own line, and the repair first', async () => {
     const { stdout } = await world.look([], { COLUMNS: '40', KVORUM_RUN: RUN });
     expect(stdout.slice(stdout.indexOf('! ')).match(/(?<=^ {4}).*/gm)).toEqual([
-      `${RUN} repair-host --node master-1`,
+      `${RUN} repair-host --node master-1 ${FIXES}`,
       `ssh ${FIRST} 'bash /etc/kvorum/record.sh add /var/lib/kubelet/config.yaml'`,
     ]);
   });
@@ -96,9 +97,9 @@ describe('a changed file', () => {
     expect(await json({ COLUMNS: '40', KVORUM_RUN: RUN })).toMatchObject([
       {
         message: expect.stringMatching(
-          /Restore it: \.\/repair-host\.sh --node master-1\. If .* accept it instead: ssh/,
+          /Restore it: \.\/repair-host\.sh --node master-1 --fixes \S+\. If .* accept it instead: ssh/,
         ),
-        repair: { runbooks: ['repair-host'], action: './repair-host.sh --node master-1' },
+        repair: { runbooks: ['repair-host'], action: `./repair-host.sh --node master-1 ${FIXES}` },
       },
     ]);
   });
@@ -169,7 +170,7 @@ describe('on a terminal of 80 columns', () => {
   });
 
   test('a pipe gets one plain line for each finding', async () => {
-    expect(await show({ TERM: 'xterm' }, '| cat')).toMatch(/^! no master answers.*etcd\.db$/m);
+    expect(await show({ TERM: 'xterm' }, '| cat')).toMatch(/^! no master answers.*etcd\.db --fixes \S+$/m);
   });
 
   test('a wait names its host', async () => {

@@ -635,7 +635,7 @@ describe('after recover-quorum it reports', () => {
     `a${master}, started, master-${master}, https://10.0.0.${master}:2380, https://10.0.0.${master}:2379, false\n`;
 
   const KEEP_OFF =
-    /^! master-2, master-3: this master is no longer an etcd member\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2$/m;
+    /^! master-2, master-3: this master is no longer an etcd member\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2 --fixes \S+$/m;
 
   test('that abandoned masters must stay off', async () => {
     world.keep('members', only(1));

@@ -9,6 +9,7 @@ import { renderRunScript } from '../../../../lib/runbooks/scheduled-backup/scrip
 import type { Outcome } from '../../../judges/run';
 import { pathsBelow } from '../../../support/folders';
 import { scriptsOf, SHAPES } from '../../every-plan';
+import { HOST_BLOCK } from '../../host-blocks';
 import { deckhouseShape, kubeadmShape } from '../../shapes';
 import { onlySteps } from '../only-steps';
 import { findUnverifiedRepairs, NO_REPAIRS } from './advised-repairs';
@@ -38,6 +39,15 @@ describe('the law that every advised runbook has --fixes', () => {
     expect(runbooks.length).toBeGreaterThan(3);
     expect(runbooks.filter((text) => !/ fixes=\$2 [^]*^verify_repair(?: |$)/m.test(text))).toHaveLength(0);
   });
+
+  test.each(Object.entries(SHAPES))(
+    '%s: no runbook succeeds early, except for --help, --until and --check',
+    (_, shape) => {
+      const runbooks = scriptsOf(shape).filter((text) => !text.includes('--verify)'));
+      const exits = runbooks.flatMap((text) => text.replace(HOST_BLOCK, '').match(/^.*\n.*\bexit 0\b.*/gm) ?? []);
+      expect(exits.filter((lines) => !/sed -n '2,|at the requested step|"\$mode" = check/.test(lines))).toEqual([]);
+    },
+  );
 
   test('advice without the option is noticed', () => {
     const advice = ['./repair-host.sh --node a', 'npx kvorum run --cluster b free-space'];
@@ -93,6 +103,19 @@ describe('on hosts', () => {
       expect(stdout).toMatch(/\n! master-1: etcd uses 1900 MB .*npx kvorum run free-space --fixes \S+\n$/);
       // The run has nothing left to resume.
       expect(world.find('runbook.journal')).toMatch(/END \w+\n$/);
+    });
+  });
+
+  test('a runbook that sees nothing to do checks the finding, too', async () => {
+    const shape = kubeadmShape(3);
+    create(shape);
+    world.answer(AT, 'stale-bridge 10.9.0.1/24');
+    const script = runbooksOf(shape)
+      .find(({ name }) => name === 'replace-master.sh')!
+      .text();
+    expect(await world.run(script, ['--dead', 'master-1', '--fixes', BRIDGE])).toMatchObject({
+      code: 4,
+      stdout: expect.stringContaining('nothing to replace'),
     });
   });
 
