@@ -201,10 +201,6 @@ spec:
       name: worker
     maxPerZone: 4
     minPerZone: 1
-    zones:
-      - ru-central1-a
-      - ru-central1-d
-      - ru-central1-e
   disruptions:
     approvalMode: RollingUpdate
   nodeType: CloudEphemeral

@@ -22,7 +22,7 @@
 #   KVORUM_LIMIT    how many seconds to wait for an API server, a drain or a node (default: 900)
 #   KVORUM_STACKS   the folder of the stacks (default: cdktf.out/stacks of the program)
 #
-# The state is not locked. This script excludes other runs in the same checkout, and `kvorum apply` those on other machines.
+# It excludes other runs in the same checkout. Like `kvorum apply`, it also locks the masters over SSH against runs on other machines.
 set -euo pipefail
 # Plans and states hold the configs of the machines, with the keys of the cluster.
 umask 077
@@ -347,6 +347,50 @@ ssh_reason() {
   fi
 }
 
+# --- the lock of `kvorum apply`
+
+# hold_apply_lock OWNER: runs on a master. The timeout frees the lock when the operator's machine has gone without closing the connection.
+hold_apply_lock() {
+  take_lock /run/kvorum-apply.lock "$1" 5 || { echo "busy $(cat /run/kvorum-apply.lock)" && return; }
+  echo held
+  while read -r -t 300 _; do :; done
+}
+
+# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. A script may set
+# options of ssh in `lock_options`.
+keep_apply_lock() {
+  local in_time=()
+  {
+    printf '%s\n' "$(declare -f hold_apply_lock take_lock)" "hold_apply_lock $(printf %q "$$ $HOSTNAME"); exit"
+    while read -r -t 30 _ || (($? > 128)); do echo; done
+  } | {
+    # shellcheck disable=SC2016 # this is for the host's shell
+    run_ssh "$1" 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi' ${lock_options[@]+"${lock_options[@]}"} || true
+    echo unreachable
+  }
+}
+
+# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, until this script and its last
+# command have ended. Sets `locked` to the masters that have answered. Under `kvorum apply`, that has the locks already.
+lock_like_apply() {
+  local at pipes connection answer pid machine
+  locked=$*
+  [[ -z ${KVORUM_RUN_FOLDER-} && $# != 0 ]] || return 0
+  locked='' pipes=$(mktemp -d)
+  # Of two runs that start together, the first master decides which one goes on.
+  for at in $(printf '%s\n' "$@" | LC_ALL=C sort -u); do
+    mkfifo "$pipes/$at"
+    exec {connection}> >(exec > "$pipes/$at" 2> /dev/null 9>&- && keep_apply_lock "$at")
+    read -r -t "$(answer_limit 60)" answer pid machine < "$pipes/$at" || answer=unreachable
+    if [ "$answer" = held ]; then locked+=" $at" && continue; fi
+    exec {connection}>&-
+    [ "$answer" = busy ] || continue
+    rm -r "$pipes"
+    fail "another apply.sh or \`kvorum apply\` is running: process $pid on $machine has locked $at. Nothing was changed"
+  done
+  rm -r "$pipes"
+}
+
 # --- Terraform
 
 plan=kvorum.tfplan
@@ -393,13 +437,22 @@ in_stack() {
 # init_stack ID: git ignores the stacks, so their provider lock file is kept in the project's folder. The newer copy wins: that of
 # a colleague's commit, or that of the operator's own `terraform init -upgrade` in a stack.
 init_stack() {
-  local own=$folder/$1/$provider_lock kept=$project$provider_lock
+  local own=$folder/$1/$provider_lock kept=$project$provider_lock options=()
   if [[ -z ${KVORUM_STACKS-} && $kept -nt $own ]]; then cp -p "$kept" "$own"; fi
-  in_stack "$1" init -input=false -no-color > /dev/null || return 1
+  if changes_state_lock "$1"; then options=(-reconfigure); fi
+  in_stack "$1" init -input=false -no-color ${options[@]+"${options[@]}"} > /dev/null || return 1
   if [[ -z ${KVORUM_STACKS-} && $own -nt $kept ]] && ! cmp -s "$own" "$kept" && has_all_providers "$own" "$kept"; then
     cp -p "$own" "$kept" && chmod 644 "$kept"
     echo "Commit $(cd "$project" && pwd)/$provider_lock: it pins the version of the provider." >&2
   fi
+}
+
+# changes_state_lock ID: whether the stack's state stays where it is, and gets or loses its lock. Terraform would ask to migrate it.
+changes_state_lock() {
+  local used=$folder/$1/.terraform/terraform.tfstate wanted=$folder/$1/cdk.tf.json line
+  [[ -e $used && $(grep -c '"use_lockfile": true' "$used") != "$(grep -c '"use_lockfile": true' "$wanted")" ]] || return 1
+  grep -q '"type": "s3"' "$used" || return 1
+  while read -r line; do grep -qF "${line%,}" "$wanted" || return 1; done < <(grep -E '^ *"(bucket|key|s3)": "' "$used")
 }
 
 # has_all_providers FILE OTHER_FILE: Terraform removes the providers that one stack does not use, but another one may.
@@ -561,6 +614,7 @@ prepare_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   require_own_state
   require_kept_state
+  require_assumed_zones
 }
 
 # require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
@@ -569,6 +623,15 @@ require_kept_state() {
   [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
   fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
     "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
+}
+
+# require_assumed_zones: without a lock, the program has the zones of a new cluster. Its state may be that of an older one.
+require_assumed_zones() {
+  local others
+  [[ -e $here/assumed-zones.txt && $mode =~ ^(apply|plan|check|open-access)$ ]] || return 0
+  others=$(grep '^yandex_compute_instance ' <<< "$resources" | grep -o '"zone":"[^"]*"' | cut -d '"' -f 4 | grep -vxFf "$here/assumed-zones.txt") || return 0
+  fail "the state of $id has a machine in ${others%%$'\n'*}, but the program sets no zones, and the lock does not have $cluster." \
+    "Nothing was changed. Set its zones in the program. If kvorum 0.5.0 or earlier has created it without any, they are: zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d']"
 }
 
 # require_current_stacks: `cdk8s synth` writes this script but not the stacks, and `cdktf synth` only the stacks.
@@ -594,12 +657,12 @@ require_own_state() {
     "$cluster${cloud_folder:+ in the folder $cloud_folder}. Nothing was changed. Give this program its own keys in \`backend\`, or correct its folder"
 }
 
-# refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state.
+# refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state, so it needs no lock.
 refresh_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   if grep -q '^yandex_compute_instance ' <<< "$resources"; then
     planned=yes
-    in_stack "$id" plan -input=false -no-color -refresh-only -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
+    in_stack "$id" plan -input=false -no-color -refresh-only -lock=false -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
     resources=$(read_prior_state "$refresh_plan") || fail "the plan of $id cannot be read"
     rm -f "$folder/$id/$refresh_plan"
   fi
@@ -667,6 +730,22 @@ read -ra reach <<< "${KVORUM_REACH:-}"
 connect_seconds=5
 # Why the last check of an API server could not be made. Empty if it was made.
 silence=''
+
+# lock_masters: a runbook may be waiting for --replace while `kvorum apply` has the locks, and KVORUM_REACH means that there is no SSH.
+lock_masters() {
+  local row id address hosts locked existing=()
+  [[ $mode = apply && -z $replace${KVORUM_RUN_FOLDER-} && ${#reach[@]} = 0 && -n $(command -v "${ssh[0]}") ]] || return 0
+  for row in "${stacks[@]}"; do
+    read -r id address _ _ hosts <<< "$row"
+    if [ "$address" = - ] || ! has_machine "$id"; then continue; fi
+    # The way to a master leads through its public address.
+    if [[ -n $has_routes && -z $(list_saved_machines) ]]; then in_each_stack refresh_stack "$row"; fi
+    existing+=("${address%%,*}")
+  done
+  [ ${#existing[@]} != 0 ] || return 0
+  lock_like_apply "${existing[@]}"
+  [ -n "$locked" ] || echo 'warning: no master could be locked over SSH, so a run on another machine is not excluded' >&2
+}
 
 # is_ready ADDRESS: whether the API server there is ready, and has a certificate from this cluster's CA.
 is_ready() {
@@ -1202,6 +1281,7 @@ apply_stack() {
 apply_selected() {
   # All states are checked before the first one is changed.
   in_each_stack prepare_stack "${selected[@]}"
+  lock_masters
   if [ -n "$erase" ]; then
     in_each_stack erase_configs "${selected[@]}"
     return

@@ -19,10 +19,6 @@ provider:
   serviceAccountJSON: <secret:file:~/.config/yandex-cloud/key.json>
 masterNodeGroup:
   replicas: 3
-  zones:
-    - ru-central1-a
-    - ru-central1-d
-    - ru-central1-e
   instanceClass:
     cores: 4
     memory: 8192

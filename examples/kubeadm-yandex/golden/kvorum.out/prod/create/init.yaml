@@ -49,11 +49,41 @@ apiServer:
       value: 10s
     - name: shutdown-watch-termination-grace-period
       value: 5s
+    - name: audit-policy-file
+      value: /etc/kubernetes/audit/policy.yaml
+    - name: audit-log-path
+      value: /var/log/kubernetes/audit/audit.log
+    - name: audit-log-maxage
+      value: "30"
+    - name: audit-log-maxbackup
+      value: "10"
+    - name: audit-log-maxsize
+      value: "100"
     - name: encryption-provider-config
       value: /etc/kubernetes/encryption/config.yaml
     - name: authentication-config
       value: /etc/kubernetes/authentication/config.yaml
+    - name: profiling
+      value: "false"
+    - name: service-account-extend-token-expiration
+      value: "false"
+    - name: kubelet-certificate-authority
+      value: /etc/kubernetes/pki/ca.crt
+    - name: admission-control-config-file
+      value: /etc/kubernetes/pod-security/config.yaml
+    - name: client-ca-file
+      value: /etc/kvorum/pki/signing/ca.crt
   extraVolumes:
+    - name: audit-policy
+      hostPath: /etc/kubernetes/audit/policy.yaml
+      mountPath: /etc/kubernetes/audit/policy.yaml
+      readOnly: true
+      pathType: File
+    - name: audit-log
+      hostPath: /var/log/kubernetes/audit
+      mountPath: /var/log/kubernetes/audit
+      readOnly: false
+      pathType: DirectoryOrCreate
     - name: encryption
       hostPath: /etc/kubernetes/encryption/config.yaml
       mountPath: /etc/kubernetes/encryption/config.yaml
@@ -64,10 +94,36 @@ apiServer:
       mountPath: /etc/kubernetes/authentication/config.yaml
       readOnly: true
       pathType: File
+    - name: pod-security
+      hostPath: /etc/kubernetes/pod-security/config.yaml
+      mountPath: /etc/kubernetes/pod-security/config.yaml
+      readOnly: true
+      pathType: File
+    - name: signing-ca
+      hostPath: /etc/kvorum/pki/signing/ca.crt
+      mountPath: /etc/kvorum/pki/signing/ca.crt
+      readOnly: true
+      pathType: File
 controllerManager:
   extraArgs:
     - name: flex-volume-plugin-dir
       value: /var/lib/kubelet/volumeplugins
+    - name: profiling
+      value: "false"
+    - name: client-ca-file
+      value: /etc/kvorum/pki/signing/ca.crt
+    - name: cluster-signing-cert-file
+      value: /etc/kvorum/pki/signing/ca.crt
+  extraVolumes:
+    - name: signing-ca
+      hostPath: /etc/kvorum/pki/signing/ca.crt
+      mountPath: /etc/kvorum/pki/signing/ca.crt
+      readOnly: true
+      pathType: File
+scheduler:
+  extraArgs:
+    - name: profiling
+      value: "false"
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration

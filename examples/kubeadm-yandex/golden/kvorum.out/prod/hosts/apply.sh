@@ -5,6 +5,7 @@
 #
 # It checks all hosts before it changes any. It installs new hosts in parallel, and joins them: masters one at a time, then the
 # workers. Then it updates the hosts that have joined earlier: `maxUnavailable` workers at a time, then the masters one at a time.
+# Like `kvorum apply`, it locks the masters against other runs.
 # You can interrupt it and run it again. Hosts without an installer are only checked and joined.
 # A worker that does not answer is skipped, unless you name it or create the cluster. The exit code is then 1.
 #
@@ -54,13 +55,14 @@ has_coredns=true
 sets_resolver_path=false
 binary_directory=/usr/local/bin
 encryption_file=/etc/kubernetes/encryption/config.yaml
-control_plane_files=(/etc/kubernetes/encryption/config.yaml /etc/kubernetes/authentication/config.yaml)
+control_plane_files=(/etc/kubernetes/encryption/config.yaml /etc/kubernetes/audit/policy.yaml /etc/kubernetes/authentication/config.yaml /etc/kubernetes/pod-security/config.yaml)
 later_files=(/etc/kubernetes/authentication/config.yaml)
 endpoint_items=(/etc/haproxy/haproxy.cfg 'unit haproxy.service')
 virtual_ip_items=()
 virtual_ip_units=()
 join_units=(kvorum-init.service kvorum-join.service kvorum-network.service)
 join_items=(/etc/kvorum/kubeadm.yaml /etc/kvorum/join.yaml /etc/kvorum/discovery.conf /etc/kvorum/network.yaml /etc/kvorum/init.sh /etc/kvorum/join.sh /etc/systemd/system/kvorum-init.service 'unit kvorum-init.service' /etc/systemd/system/kvorum-join.service 'unit kvorum-join.service' /etc/systemd/system/kvorum-network.service 'unit kvorum-network.service')
+manual_files=()
 
 hosts=("${masters[@]}" "${workers[@]}")
 binaries=("$binary_directory/"{kubeadm,kubelet,kubectl})
@@ -371,10 +373,55 @@ ssh_reason() {
   fi
 }
 
+# --- the lock of `kvorum apply`
+
+# hold_apply_lock OWNER: runs on a master. The timeout frees the lock when the operator's machine has gone without closing the connection.
+hold_apply_lock() {
+  take_lock /run/kvorum-apply.lock "$1" 5 || { echo "busy $(cat /run/kvorum-apply.lock)" && return; }
+  echo held
+  while read -r -t 300 _; do :; done
+}
+
+# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. A script may set
+# options of ssh in `lock_options`.
+keep_apply_lock() {
+  local in_time=()
+  {
+    printf '%s\n' "$(declare -f hold_apply_lock take_lock)" "hold_apply_lock $(printf %q "$$ $HOSTNAME"); exit"
+    while read -r -t 30 _ || (($? > 128)); do echo; done
+  } | {
+    # shellcheck disable=SC2016 # this is for the host's shell
+    run_ssh "$1" 'if [ "$(id -u)" = 0 ]; then exec bash -s; else exec sudo -n bash -s; fi' ${lock_options[@]+"${lock_options[@]}"} || true
+    echo unreachable
+  }
+}
+
+# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, until this script and its last
+# command have ended. Sets `locked` to the masters that have answered. Under `kvorum apply`, that has the locks already.
+lock_like_apply() {
+  local at pipes connection answer pid machine
+  locked=$*
+  [[ -z ${KVORUM_RUN_FOLDER-} && $# != 0 ]] || return 0
+  locked='' pipes=$(mktemp -d)
+  # Of two runs that start together, the first master decides which one goes on.
+  for at in $(printf '%s\n' "$@" | LC_ALL=C sort -u); do
+    mkfifo "$pipes/$at"
+    exec {connection}> >(exec > "$pipes/$at" 2> /dev/null 9>&- && keep_apply_lock "$at")
+    read -r -t "$(answer_limit 60)" answer pid machine < "$pipes/$at" || answer=unreachable
+    if [ "$answer" = held ]; then locked+=" $at" && continue; fi
+    exec {connection}>&-
+    [ "$answer" = busy ] || continue
+    rm -r "$pipes"
+    fail "another apply.sh or \`kvorum apply\` is running: process $pid on $machine has locked $at. Nothing was changed"
+  done
+  rm -r "$pipes"
+}
+
 # --- hosts
 
 # Installations have no time limit, but checks do.
 in_time=()
+lock_options=(-o StrictHostKeyChecking=yes)
 
 # on HOST ARGUMENT...: runs the bash script on standard input as root.
 on() {
@@ -826,7 +873,7 @@ own_cni_config=10-flannel.conflist
 removed_cni_configs=(10-containerd-net.conflist 10-crio-bridge.conf 10-crio-bridge.conflist 11-crio-ipv4-bridge.conflist 87-podman-bridge.conflist 100-crio-bridge.conf 100-crio-bridge.conflist)
 proxy_url='' without_proxy=localhost,127.0.0.1
 has_proxy_login=false
-registry_probes=('registry.k8s.io/kube-apiserver:v1.34.3 true https://registry.k8s.io/v2/kube-apiserver/manifests/v1.34.3' 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3 true https://ghcr.io/v2/flannel-io/flannel-cni-plugin/manifests/v1.9.1-flannel3')
+registry_probes=('registry.k8s.io/kube-apiserver:v1.34.3 true https://registry.k8s.io/v2/kube-apiserver/manifests/v1.34.3' 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3 true https://ghcr.io/v2/flannel-io/flannel-cni-plugin/manifests/v1.9.1-flannel3' 'docker.io/curlimages/curl:8.14.1 false https://registry-1.docker.io/v2/curlimages/curl/manifests/8.14.1')
 declare -A mirror_ca=()
 download_probes=('amd64 /usr/local/bin/kubeadm https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm' 'arm64 /usr/local/bin/kubeadm https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm')
 case $1 in
@@ -1742,7 +1789,7 @@ install() { run_installer "$1" install "${not_yet[@]/#/--skip=}"; }
 
 # join_cluster SECONDS DISCOVERY: runs on a host. It prints each new failure of kubeadm, and returns 124 when the time is up.
 join_cluster() {
-  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false
+  local discovery=$2 unit failure shown='' next_look=0 is_overdue=false error shown_error='' next_error=45
   print_failure() {
     local units
     if [ -e /var/lib/kvorum/member ]; then return; fi
@@ -1752,6 +1799,11 @@ join_cluster() {
       /Main process exited/ { end = count }
       !/^To see the stack trace|^$/ { sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, ""); line[++count] = $0 }
       END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
+  }
+  print_error() {
+    journalctl --unit=kubelet --since=-2min --output=cat | awk '
+      /^E[0-9]+ / { sub(/^[^]]*\] /, ""); last = $0; if (/certificate signing request|signed certificate/) request = $0 }
+      END { if (last) print "the last error of the kubelet: " (request ? request : last) }'
   }
   if [ -e /var/lib/kvorum/member ]; then return; fi
   if [ -n "$discovery" ]; then
@@ -1772,6 +1824,11 @@ join_cluster() {
         printf '%s\n' 'kubeadm has failed, and is tried again until you fix the cause:' "$failure"
         shown=${failure//[0-9]/}
       fi
+    fi
+    # Every kubelet logs errors in its first seconds.
+    if ((SECONDS >= next_error)); then
+      error=$(print_error || true) next_error=$((SECONDS + 30))
+      if [[ -n $error && ${error//[0-9]/} != "$shown_error" ]]; then echo "it is still joining; $error" && shown_error=${error//[0-9]/}; fi
     fi
     # With a long --wait, kubeadm may not fail for an hour.
     if ((SECONDS > 300)) && [ -z "$shown" ] && ! $is_overdue; then
@@ -1806,6 +1863,15 @@ join() {
 # create_discovery MINUTES: runs on a master. The token expires even if this script is killed.
 create_discovery() {
   export KUBECONFIG=/etc/kubernetes/admin.conf
+  print_binding() {
+    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
+      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
+  }
+  {
+    print_binding bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token
+    print_binding approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token
+    print_binding rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes
+  } | kubectl auth reconcile -f - > /dev/null
   token=$(kubeadm token create "--ttl=$1m" --description=apply.sh)
   server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
   ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
@@ -2150,7 +2216,8 @@ check_new_logins() {
 key_files=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*')
 # The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
 # A host may have got its keys with other line ends.
-selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
+# The files of a pending manual change are the operator's.
+selection=("${join_items[@]/#/--skip=}" "${manual_files[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}" "${key_files[@]/#/--loose=}")
 # Only runbooks change these items on members.
 protected=("${key_files[@]}" '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
 
@@ -2324,6 +2391,30 @@ check_other_masters() {
 # begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
 begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
 
+# set_kubelet_flags: runs on a host. The flags that the program has ever had make way for its current ones, and the operator's stay.
+set_kubelet_flags() {
+  local flags=/var/lib/kubelet/kubeadm-flags.env known=/var/lib/kvorum/kubelet-flag-names wanted names current planned
+  grep -qxF /etc/kvorum/kubelet-flags /var/lib/kvorum/updating || return 0
+  wanted=$(cat /etc/kvorum/kubelet-flags 2> /dev/null || true)
+  names=$(
+    cat "$known" 2> /dev/null || true
+    sed -nE '/kubeletExtraArgs:/,/^[a-zA-Z]/s/^ *- name: "?([a-z0-9-]+).*/--\1/p' /etc/kvorum/kubeadm.yaml | sed -E '/^--node-(ip|labels)$/d'
+    cut -d = -f 1 <<< "$wanted"
+  )
+  sort -u <<< "$names" > "$known"
+  current=$(sed -n 's/^KUBELET_KUBEADM_ARGS="\(.*\)"$/\1/p' "$flags" | tr ' ' '\n' | sed '/^$/d' | LC_ALL=C sort)
+  planned=$({ awk -F = 'FILENAME != "-" { is_ours[$0]; next } !($1 in is_ours)' "$known" - <<< "$current" && echo "$wanted"; } | sed '/^$/d' | LC_ALL=C sort)
+  if [ "$planned" != "$current" ]; then
+    # `finish_update` then restarts the kubelet, even in a later run.
+    echo "$flags" >> /var/lib/kvorum/updating
+    cp -p "$flags" "$flags.new"
+    printf 'KUBELET_KUBEADM_ARGS="%s"\n' "${planned//$'\n'/ }" > "$flags.new"
+    sync "$flags.new"
+    mv "$flags.new" "$flags"
+  fi
+  [ ! -e /var/lib/kvorum/delivered/list ] || bash /etc/kvorum/record.sh add "$flags"
+}
+
 # finish_update SECONDS NAME ADDRESS SWAP_PATCH RESTORED_LABEL...: runs on a host. It activates the kubelet's settings, and waits
 # until the host works.
 finish_update() {
@@ -2342,9 +2433,9 @@ finish_update() {
   done
   if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
     recorded kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
-    # The kubelet looks for swap only when it starts.
-    if grep '^/etc/kvorum/patches/' /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   fi
+  # The kubelet looks for swap only when it starts.
+  if grep -e '^/etc/kvorum/patches/' -e "^$flags$" /var/lib/kvorum/updating | grep -vxF "$4" > /dev/null; then systemctl restart kubelet.service; fi
   find_problem() {
     local unit started renewed
     for unit in containerd kubelet; do
@@ -2388,6 +2479,8 @@ update() {
   for item in "${items[@]}"; do
     if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
   done
+  # An interrupted run may have delivered the flags.
+  if contains /etc/kvorum/kubelet-flags "${items[@]}" || [ -n "$(fact "$1" update)" ]; then call "$1" set_kubelet_flags; fi
   call "$1" finish_update "$healthy_seconds" "$1" "${address[$1]}" "$swap_patch" "${restored_labels[@]}"
 }
 
@@ -2488,7 +2581,7 @@ has_damaged_binaries() {
 
 # Restores packages, files and services. Kubelet settings need the API, which may be down, so they are left to a plain run.
 step_repair() {
-  local host common=("${selection[@]}" "${protected[@]/#/--skip=}" '--skip=/etc/kvorum/patches/*')
+  local host common=("${selection[@]}" "${protected[@]/#/--skip=}" '--skip=/etc/kvorum/'{patches/\*,kubelet-flags})
   require_members
   for host in "${selected[@]}"; do
     if has_damaged_binaries "$host"; then
@@ -2621,11 +2714,15 @@ show_updates() {
 }
 
 apply() {
-  local host used=() members=() new=() changed=() verdict='Checks passed. '
+  local host used=() reachable=() members=() new=() changed=() verdict='Checks passed. '
   for host in "${hosts[@]}"; do
     if is_selected "$host" || is_master "$host"; then used+=("$host"); fi
   done
   verify_host_keys "${used[@]}"
+  for host in "${masters[@]}"; do
+    if succeeded connect "$host"; then reachable+=("${address[$host]}"); fi
+  done
+  $only_check || lock_like_apply "${reachable[@]}"
   inspect_hosts "${used[@]}"
   skip_silent_workers
   for host in "${used[@]}"; do

@@ -451,7 +451,7 @@ migrate_state() {
 
 has_own_user_data=true
 packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-certificates curl openssl conntrack iptables)
-enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service chrony.service haproxy.service containerd.service kvorum-join.service)
+enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service chrony.service haproxy.service containerd.service kvorum-approve-kubelets.timer kvorum-renew-certificates.timer kvorum-join.service)
 disabled_units=()
 modules=(overlay br_netfilter)
 
@@ -1057,7 +1057,7 @@ put_sudo_rules() {
 
 # shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 put_files() {
-  put_directory /etc/kvorum/patches 755 root root
+  [ /etc/kvorum/patches -ef /var/lib/etcd ] || put_directory /etc/kvorum/patches 755 root root
   put_download /usr/local/bin/kubeadm 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm published /etc/kvorum/installer/downloads/kubernetes.json
   put_download /usr/local/bin/kubelet 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubelet published /etc/kvorum/installer/downloads/kubernetes.json
   put_download /usr/local/bin/kubectl 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl published /etc/kvorum/installer/downloads/kubernetes.json
@@ -1151,9 +1151,6 @@ backend api-servers
 10.10.0.10 master-0
 10.10.128.11 master-1
 10.10.192.12 master-2
-10.10.0.20 worker-0
-10.10.128.21 worker-1
-10.10.192.22 worker-2
 '
   put_text /etc/kvorum/containerd/config-1.toml 644 root root 'version = 2
 
@@ -1432,6 +1429,7 @@ esac
 '
   put_text /etc/kubernetes/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
   put_text /etc/kvorum/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
+  put_text /etc/kvorum/pki/signing/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
   put_text /etc/kvorum/discovery.conf 600 root root 'apiVersion: v1
 kind: Config
 clusters:
@@ -1457,6 +1455,92 @@ current-context: prod
   put_text /etc/kvorum/pki/sa.key 600 root root '<secret:file:~/.kvorum/prod/pki/sa.key+file:~/.kvorum/prod/pki/sa.pub>'
   put_text /etc/kvorum/pki/etcd/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/etcd/ca.crt>'
   put_text /etc/kvorum/pki/etcd/ca.key 600 root root '<secret:file:~/.kvorum/prod/pki/etcd/ca.key+file:~/.kvorum/prod/pki/etcd/ca.crt>'
+  put_text /etc/kubernetes/audit/policy.yaml 644 root root 'apiVersion: audit.k8s.io/v1
+kind: Policy
+omitStages:
+  - RequestReceived
+rules:
+  - level: None
+    verbs:
+      - get
+    nonResourceURLs:
+      - /healthz*
+      - /livez*
+      - /readyz*
+      - /version
+      - /openapi*
+      - /api*
+  - level: None
+    resources:
+      - group: ""
+        resources:
+          - events
+      - group: events.k8s.io
+        resources:
+          - events
+      - group: coordination.k8s.io
+        resources:
+          - leases
+  - level: Metadata
+    resources:
+      - group: ""
+        resources:
+          - secrets
+          - serviceaccounts/token
+      - group: authentication.k8s.io
+        resources:
+          - tokenreviews
+  - level: None
+    userGroups:
+      - system:nodes
+    verbs:
+      - get
+      - list
+      - watch
+  - level: None
+    users:
+      - system:apiserver
+      - system:kube-controller-manager
+      - system:kube-scheduler
+      - system:kube-proxy
+      - system:serviceaccount:kube-system:kube-proxy
+    verbs:
+      - get
+      - list
+      - watch
+  - level: Request
+    resources:
+      - group: ""
+        resources:
+          - pods/exec
+          - pods/attach
+          - pods/portforward
+          - pods/proxy
+          - services/proxy
+          - nodes/proxy
+  - level: Request
+    verbs:
+      - create
+      - update
+      - patch
+      - delete
+      - deletecollection
+    resources:
+      - group: rbac.authorization.k8s.io
+      - group: admissionregistration.k8s.io
+      - group: certificates.k8s.io
+      - group: apiregistration.k8s.io
+  - level: Metadata
+    userGroups:
+      - system:unauthenticated
+  - level: Metadata
+    verbs:
+      - create
+      - update
+      - patch
+      - delete
+      - deletecollection
+'
   put_text /etc/kubernetes/encryption/config.yaml 600 root root 'apiVersion: apiserver.config.k8s.io/v1
 kind: EncryptionConfiguration
 resources:
@@ -1477,6 +1561,22 @@ anonymous:
     - path: /livez
     - path: /readyz
     - path: /healthz
+'
+  put_text /etc/kubernetes/pod-security/config.yaml 644 root root 'apiVersion: apiserver.config.k8s.io/v1
+kind: AdmissionConfiguration
+plugins:
+  - name: PodSecurity
+    configuration:
+      apiVersion: pod-security.admission.config.k8s.io/v1
+      kind: PodSecurityConfiguration
+      defaults:
+        enforce: baseline
+        warn: baseline
+        audit: baseline
+      exemptions:
+        namespaces:
+          - kube-flannel
+          - kube-system
 '
   put_text /etc/kvorum/token.yaml 600 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
@@ -1511,6 +1611,443 @@ fi
 }
 '
   put_text /etc/kvorum/kubelet-labels 644 root root 'topology.kubernetes.io/zone=ru-central1-d
+'
+  put_text /etc/kvorum/patches/kubeletconfiguration-hardening+merge.json 644 root root '{
+  "serverTLSBootstrap": true,
+  "seccompDefault": true
+}
+'
+  put_text /etc/kvorum/restrict-files.sh 644 root root '#!/bin/sh
+# Sets the permissions and owners that the CIS Kubernetes Benchmark requires. It runs before each start of the kubelet, because
+# kubeadm and packages write these files again.
+set -u
+
+for file in /var/lib/kubelet/config.yaml /etc/systemd/system/kubelet.service /usr/lib/systemd/system/kubelet.service \
+  /etc/systemd/system/kubelet.service.d/10-kubeadm.conf /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; do
+  # A file in a read-only /usr cannot be changed.
+  if [ -f "$file" ] && [ -w "$file" ] && [ "$(stat -L -c %a "$file")" != 600 ]; then chmod 600 "$file"; fi
+done
+
+etcd_data=${1:-}
+[ -n "$etcd_data" ] || exit 0
+# On a joining master, the kubelet starts before kubeadm creates the directory.
+mkdir -p "$etcd_data"
+chmod 700 "$etcd_data"
+# With the feature gate RootlessControlPlane, etcd runs as a user of kubeadm, who must remain the owner.
+[ "$(stat -L -c %u "$etcd_data")" = 0 ] || exit 0
+getent passwd etcd > /dev/null || systemd-sysusers --inline "u etcd - etcd $etcd_data"
+chown etcd:etcd "$etcd_data"
+'
+  put_text /etc/kvorum/installer/private.json 644 root root '{
+  "units": [
+    "kubelet.service"
+  ],
+  "directories": [
+    "/var/lib/etcd"
+  ]
+}
+'
+  put_text /etc/kvorum/approve-kubelets.sh 644 root root '#!/bin/sh
+# Approves a request for a kubelet serving certificate if a planned host makes it, for exactly its planned name and address.
+# Node objects are not consulted, because a kubelet can change its own. Other requests stay pending, and expire.
+set -eu
+export LC_ALL=C
+
+kube() { '\''/usr/local/bin/kubectl'\'' --kubeconfig=/etc/kubernetes/admin.conf --cache-dir=/run/kvorum-kubectl --request-timeout=15s "$@"; }
+
+# The unit drops journal lines below this priority, so that runs with nothing to do leave none.
+log() { echo "<5>$*"; }
+
+hex() { od -An -v -tx1 | tr -d '\''\n'\''; }
+
+# decode BASE64: prints the bytes of a request as ` 30 82 ...`. It must be a single PEM block, or the signer might read another one.
+decode() {
+  pem=$(printf %s "$1" | base64 -d | tr '\''\0\n'\'' '\''?|'\'') || return 1
+  printf '\''%s\n'\'' "$pem" | grep -Eqx -e '\''-----BEGIN CERTIFICATE REQUEST-----\|([A-Za-z0-9+/=]+\|)+-----END CERTIFICATE REQUEST-----\|'\'' || return 1
+  printf %s "$pem" | tr '\''|'\'' '\''\n'\'' | grep -v -e ----- | base64 -d | hex
+}
+
+# has_only BYTES OID VALUE: whether the object identifier occurs once, and has this value. Bytes are compared because a name can
+# contain commas and line breaks, and so forge the text that openssl prints.
+has_only() {
+  case $1 in
+    *"$2"*"$2"*) return 1 ;;
+    *"$2$3"*) return 0 ;;
+    *) return 1 ;;
+  esac
+}
+
+# is_for BYTES HOST ADDRESS: whether the request has the common name and the alternative names of this host, and no others.
+# The signer itself rejects other organizations and key usages.
+is_for() {
+  common_name=$(printf '\'' 13 %02x'\'' $((${#2} + 12)) && printf %s "system:node:$2" | hex)
+  # shellcheck disable=SC2046 # the address is split into its four numbers
+  alternative_names=$(printf '\'' 04 %02x 30 %02x 82 %02x'\'' $((${#2} + 10)) $((${#2} + 8)) ${#2} && printf %s "$2" | hex &&
+    printf '\'' %02x'\'' 0x87 4 $(echo "$3" | tr . '\'' '\''))
+  has_only "$1" '\'' 06 03 55 04 03'\'' "$common_name" && has_only "$1" '\'' 06 03 55 1d 11'\'' "$alternative_names"
+}
+
+# The requester chooses the name of a request. Unescaped, it could add lines to this list.
+template='\''{{range .items}}{{if not .status.conditions}}{{urlquery .metadata.name}} {{urlquery .spec.username}} {{.spec.request}}{{"\n"}}{{end}}{{end}}'\''
+# The next run tries again. An API that is down is not a failure of this unit.
+pending=$(kube get certificatesigningrequests --field-selector=spec.signerName=kubernetes.io/kubelet-serving "--output=go-template=$template" 2> /dev/null) ||
+  { log '\''cannot list the certificate requests'\'' && exit; }
+[ -n "$pending" ] || exit 0
+
+# A master that boots from an Ignition config keeps its first list, so the ConfigMap has the hosts that were planned later.
+planned=$(kube --namespace=kube-system get configmap kvorum-planned-hosts --ignore-not-found '\''--output=jsonpath={.data.hosts}'\'' 2> /dev/null) ||
+  { log '\''cannot read the planned hosts'\'' && exit; }
+[ -n "$planned" ] || planned=$(cat /etc/kvorum/planned-hosts)
+
+printf '\''%s\n'\'' "$pending" | while read -r name user request; do
+  case $name in -* | *[!a-z0-9-]*) log "$name stays pending: a kubelet would not choose this name" && continue ;; esac
+  host=${user#system%3Anode%3A}
+  address=$(printf '\''%s\n'\'' "$planned" | awk -v host="$host" '\''$1 "" == host "" { print $2 }'\'')
+  if [ "$host" = "$user" ] || [ -z "$address" ]; then
+    log "$name stays pending: $host is not a planned node"
+  elif ! bytes=$(decode "$request") || ! is_for "$bytes" "$host" "$address"; then
+    log "$name stays pending: it is not for exactly $host and $address"
+  elif kube certificate approve "$name" > /dev/null 2>&1; then
+    log "approved $name for $host"
+  else
+    log "cannot approve $name for $host"
+  fi
+done
+'
+  put_text /etc/kvorum/planned-hosts 644 root root 'master-0 10.10.0.10
+master-1 10.10.128.11
+master-2 10.10.192.12
+worker-0 10.10.0.20
+worker-1 10.10.128.21
+worker-2 10.10.192.22
+'
+  put_text /etc/kvorum/renew-certificates.sh 644 root root '#!/bin/bash
+# Renews the control-plane certificates of this master from 90 days before they expire. A timer runs it every hour.
+# It waits for runbooks, for a master that is renewing, and, except in the last 14 days, for unhealthy masters.
+# It can be interrupted at any moment: the next run finishes the renewal.
+# shellcheck disable=SC2034,SC2317 # the functions of the runbook use the variables and call `on`
+set -euo pipefail
+umask 077
+export LC_ALL=C KUBECONFIG=/etc/kubernetes/admin.conf PATH=/usr/local/bin:$PATH
+export host=master-1 address=10.10.128.11
+has_etcd=true
+pods='\''etcd kube-apiserver kube-controller-manager kube-scheduler'\''
+pki=/etc/kubernetes/pki
+lease=kvorum-certificate-renewal
+# Longer than systemd lets this script run, so only the lease of a dead holder expires.
+lease_seconds=1800
+# status.sh reports this file.
+status=/var/lib/kvorum/renewal-status
+# /etc/kubernetes before the renewal. It has this name until the components have loaded the new certificates.
+# The empty files NAME.urgent and NAME.renewed tell the next run how far an interrupted one got.
+archive=/var/lib/kvorum/renewal-unfinished.tar
+# Exists while manifests may be in /etc/kubernetes/stopped because of this script, and not because of a runbook.
+restarting=/var/lib/kvorum/renewal-restarting
+finished=/var/lib/kvorum/renewal-finished
+
+files=("$pki"/{apiserver,apiserver-kubelet-client,front-proxy-client}.crt /etc/kubernetes/{admin,controller-manager,scheduler}.conf)
+if $has_etcd; then
+  files+=("$pki"/apiserver-etcd-client.crt "$pki"/etcd/{server,peer,healthcheck-client}.crt)
+  export ETCDCTL_ENDPOINTS=https://$address:2379 ETCDCTL_COMMAND_TIMEOUT=5s ETCDCTL_DIAL_TIMEOUT=2s ETCDCTL_CACERT=$pki/etcd/ca.crt
+  export ETCDCTL_CERT=$pki/etcd/healthcheck-client.crt ETCDCTL_KEY=$pki/etcd/healthcheck-client.key
+  # A host may have etcdctl only inside the etcd container.
+  PATH=$PATH:/var/lib/kvorum/bin:/proc/$(pgrep -o -x etcd || true)/root/usr/local/bin
+fi
+
+# --- steps of the runbook renew-certificates
+
+# on HOST: runs the lines on standard input here. The limit leaves time to report a failure before systemd ends the run.
+on() { timeout 420 bash -euo pipefail -c "step() { $(cat)"$'\''\n}\nstep'\'' < /dev/null; }
+
+# Another member leads etcd before something stops on a host.
+hand_over() {
+  # Another member leads from here on: an election would stop all writes.
+  other=$(etcdctl member list -w simple | awk -F '\'', '\'' -v name="$host" '\''$2 == "started" && $3 != name && $6 != "true" { print $1; exit }'\'')
+  if [ -n "$other" ]; then (etcdctl move-leader "$other" 2>&1 || true) | grep -E '\''transferred|no leader endpoint'\''; fi
+}
+
+# Everything on the host works with the new certificates
+is_restart_pods() {
+  on "$1" << '\''HOST'\''
+renewed=$(($(date +%s) - $(stat -c %Y /etc/kubernetes/pki/apiserver.crt)))
+for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+  pid=$(pgrep -o -f "^$pod ") || { echo "no: $pod does not run" && return; }
+  running=$(ps -o etimes= -p "$pid")
+  if [ "$running" -gt "$renewed" ]; then echo "no: $pod has not restarted since the renewal" && return; fi
+done
+echo '\''yes: skipped: its control plane has already restarted'\''
+HOST
+}
+
+do_restart_pods() {
+  on "$1" << '\''HOST'\''
+# static_pod_pids POD: prints its processes. An etcd with other data is not the member.
+static_pod_pids() {
+  local flags='\'''\''
+  if [ "$1" = etcd ]; then flags='\''.*--data-dir=/var/lib/etcd( |$)'\''; fi
+  pgrep -f "^([^ ]*/)?$1 $flags" || [ $? = 1 ]
+}
+# stop_static_pods POD...: moves their manifests to /etc/kubernetes/stopped, and waits a minute at most. They stay there if it fails.
+stop_static_pods() {
+  local pod pid pids running listeners half_seconds open_at=0
+  for pod; do
+    mkdir -p /etc/kubernetes/stopped
+    if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
+  done
+  for ((half_seconds = 0; half_seconds < 120; half_seconds++)); do
+    running='\'''\''
+    for pod; do
+      pids=$(static_pod_pids "$pod")
+      for pid in $pids; do
+        running+=" $pod"
+        # The kubelet notices within 20 seconds. But if it has not reached an API server since it started, it stops nothing.
+        case $half_seconds in 70) kill "$pid" || true ;; 100) kill -KILL "$pid" || true ;; esac
+        if [ "$pod" != kube-apiserver ]; then continue; fi
+        # An API server that has closed its port may wait a minute for its watches. Its last requests get 6 seconds.
+        if ! listeners=$(ss -Hlntp) || [[ $listeners = *'\''"kube-apiserver"'\''* ]]; then open_at=$half_seconds; fi
+        if [ $((half_seconds - open_at)) = 12 ]; then kill -KILL "$pid" || true; fi
+      done
+    done
+    if [ -z "$running" ]; then return 0; fi
+    sleep 0.5
+  done
+  echo "still running on $host after 60 seconds and SIGKILL:$running. See: journalctl -u kubelet" >&2
+  return 1
+}
+# put_back_manifests POD...: lets the kubelet start them, without waiting for it.
+put_back_manifests() {
+  local pod
+  for pod; do
+    if [ -e "/etc/kubernetes/stopped/$pod.yaml" ]; then mv "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/; fi
+  done
+}
+# stop_for_restart POD...: stops them, and puts their manifests back when this shell exits, whatever has failed by then. With
+# the API server, it also restarts the controller manager.
+stop_for_restart() {
+  local also='\'''\''
+  # A controller manager can stay the leader while its API server restarts. Its watches may then return so late that it sees no
+  # heartbeat, and marks every Node and its Pods as not ready.
+  if [[ " $* " = *'\'' kube-apiserver '\''* && " $* " != *'\'' kube-controller-manager '\''* ]] &&
+    [[ -e /etc/kubernetes/manifests/kube-controller-manager.yaml || -e /etc/kubernetes/stopped/kube-controller-manager.yaml ]]; then
+    also=kube-controller-manager
+  fi
+  restarting_pods+=("$@" ${also:+"$also"})
+  trap '\''put_back_manifests "${restarting_pods[@]}"'\'' EXIT
+  stop_static_pods "$@" ${also:+"$also"}
+  put_back_manifests ${also:+"$also"}
+}
+# start_static_pods POD...: starts them in this order, and waits two minutes at most for the process of each.
+start_static_pods() {
+  local pod half_seconds
+  for pod; do
+    put_back_manifests "$pod"
+    for ((half_seconds = 0; half_seconds < 240; half_seconds++)); do
+      if [ -n "$(static_pod_pids "$pod")" ]; then continue 2; fi
+      # Restarting the kubelet resets the back-off of a Pod that has exited several times.
+      if [ "$half_seconds" = 60 ]; then systemctl restart kubelet; fi
+      sleep 0.5
+    done
+    echo "$pod has not started on $host within 120 seconds. See: journalctl -u kubelet" >&2
+    return 1
+  done
+}
+# The API server goes before the etcd that it uses, and comes after it: the kubelet may be waiting for its answer, and would start nothing.
+stop_for_restart kube-apiserver kube-controller-manager kube-scheduler
+stop_for_restart etcd
+start_static_pods etcd kube-apiserver kube-controller-manager kube-scheduler
+# status.sh reports an automatic renewal that is postponed or has failed.
+rm -f /var/lib/kvorum/renewal-status
+HOST
+}
+
+# --- this master
+
+report() { echo "$*" | tee "$status"; }
+postpone() { report postponed "$*" && exit 0; }
+fail() { report failed "$*" && exit 1; }
+kube() { kubectl --request-timeout=10s --namespace=kube-system "$@"; }
+is_ready() { curl --silent --fail --output /dev/null --max-time 5 --cacert "$pki/ca.crt" "https://$1:6443/readyz"; }
+
+wait_until_ready() {
+  for _ in {1..60}; do
+    if is_ready "$address"; then return; fi
+    sleep 2
+  done
+  return 1
+}
+
+certificate_in() {
+  case $1 in
+    *.conf) sed -n '\''s/^ *client-certificate-data: //p'\'' "$1" | base64 -d ;;
+    *) cat "$1" ;;
+  esac
+}
+
+# expires_within DAYS. A file that cannot be read has no date: status.sh reports it.
+expires_within() {
+  local file
+  for file in "${files[@]}"; do
+    case $(certificate_in "$file" | openssl x509 -noout -checkend $(($1 * 86400))) in *'\''will expire'\''*) return 0 ;; esac
+  done
+  return 1
+}
+
+put_manifests_back() {
+  local pod
+  [ -e "$restarting" ] || return 0
+  for pod in $pods; do
+    if [ -e "/etc/kubernetes/stopped/$pod.yaml" ]; then mv -n "/etc/kubernetes/stopped/$pod.yaml" /etc/kubernetes/manifests/; fi
+  done
+  sync
+  rm "$restarting"
+}
+
+renew() {
+  local file output
+  if [ ! -e "$archive" ]; then
+    tar -cf "$archive.part" -C / etc/kubernetes
+    sync
+    mv "$archive.part" "$archive"
+  fi
+  # A power cut may have left a file empty, and kubeadm renews only what it can read.
+  for file in "${files[@]}"; do
+    [ -s "$file" ] || tar -xf "$archive" -C / "${file#/}" || fail "$file is missing or empty"
+  done
+  output=$(timeout 180 kubeadm certs renew all 2>&1) || fail "kubeadm certs renew: $(tail -n 2 <<< "$output" | tr '\''\n'\'' '\'' '\'')"
+  echo "$output"
+  sync
+  touch "$archive.renewed"
+}
+
+restart() {
+  local verdict
+  [[ $(is_restart_pods "$host") != yes* ]] || return 0
+  # Without a quorum there is no leadership to move.
+  if $has_etcd; then hand_over || true; fi
+  touch "$restarting"
+  sync
+  do_restart_pods "$host" || true
+  put_manifests_back
+  verdict=$(is_restart_pods "$host")
+  [[ $verdict = yes* ]] || fail "${verdict#no: }"
+}
+
+# --- the other masters
+
+# take_lease: prints who has it instead, and fails if the API does not say. The resource version makes one of two claims fail.
+take_lease() {
+  local found version holder renewed verb=create
+  found=$(kube get lease "$lease" --ignore-not-found --output '\''jsonpath={.metadata.resourceVersion}|{.spec.holderIdentity}|{.spec.renewTime}'\'') || return
+  IFS='\''|'\'' read -r version holder renewed <<< "$found"
+  if [ -n "$holder" ] && [ "$holder" != "$host" ] && (($(date +%s) < $(date +%s --date "${renewed:-@0}") + lease_seconds)); then
+    echo "$holder" && return
+  fi
+  [ -z "$version" ] || verb=replace
+  kube "$verb" --validate=false --filename - > /dev/null << END
+apiVersion: coordination.k8s.io/v1
+kind: Lease
+metadata: {name: $lease, resourceVersion: "$version"}
+spec: {holderIdentity: "$host", leaseDurationSeconds: $lease_seconds, renewTime: "$(date -u +%FT%T.000000Z)"}
+END
+}
+
+release_lease() {
+  local mine="{\"op\": \"test\", \"path\": \"/spec/holderIdentity\", \"value\": \"$host\"}"
+  kube patch lease "$lease" --type json --patch "[$mine, {\"op\": \"remove\", \"path\": \"/spec/holderIdentity\"}]" > /dev/null 2>&1 || true
+}
+
+# Prints why this master cannot be spared. The cluster lists the masters, because a machine config may be older than they are.
+find_unhealthy() {
+  local list name other state peer clients learner
+  list=$(kube get nodes --selector node-role.kubernetes.io/control-plane \
+    --output '\''jsonpath={range .items[*]}{.metadata.name} {.status.addresses[?(@.type=="InternalIP")].address}{"\n"}{end}'\'') ||
+    { echo '\''the API does not respond'\'' && return; }
+  while read -r name other _; do
+    [ -z "$name" ] || [ "$name" = "$host" ] || is_ready "$other" || { echo "the API server of $name is not ready" && return; }
+  done <<< "$list"
+  list=$(kube get pods --selector tier=control-plane \
+    --output '\''jsonpath={range .items[*]}{.metadata.name} {.spec.nodeName} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}'\'') ||
+    { echo '\''the API does not respond'\'' && return; }
+  while read -r name other state; do
+    [ -z "$name" ] || [ "$other" = "$host" ] || [ "$state" = True ] || { echo "the Pod $name is not ready" && return; }
+  done <<< "$list"
+  $has_etcd || return 0
+  list=$(etcdctl member list -w simple) || { echo '\''the etcd members cannot be listed'\'' && return; }
+  while IFS='\''|'\'' read -r _ _ name peer clients learner; do
+    if [ "$name" = "$host" ] || [ "$learner" = true ]; then continue; fi
+    if [ -z "$clients" ] || ! ETCDCTL_ENDPOINTS=$clients etcdctl get kvorum > /dev/null; then
+      echo "the etcd member at $peer does not respond" && return
+    fi
+  done <<< "${list//, /|}"
+}
+
+wait_for_turn() {
+  local holder reason
+  # After a lost race, only the next attempt finds the winner. That goes for the race after the pause, too.
+  if holder=$(take_lease || { sleep 5 && { take_lease || take_lease; }; }); then
+    [ -z "$holder" ] || postpone "$holder is renewing its certificates"
+  elif ! $is_urgent; then
+    postpone '\''the API does not respond'\''
+  fi
+  ! $is_urgent || return 0
+  reason=$(find_unhealthy)
+  [ -z "$reason" ] || { release_lease && postpone "$reason"; }
+}
+
+# --- the run
+
+command -v openssl > /dev/null || fail '\''openssl is not installed'\''
+if [ ! -e "$archive" ]; then
+  rm -f "$archive".*
+  expires_within 90 || { rm -f "$status" && exit 0; }
+  # Otherwise the control plane would restart every hour.
+  [ -z "$(find "$finished" -mtime -1 2> /dev/null)" ] || fail '\''a renewed certificate expires within 90 days, too'\''
+fi
+
+exec 9>> /run/kvorum.lock
+flock --nonblock 9 || postpone "another operation has the lock: $(cat /run/kvorum.lock)"
+echo "$$ $HOSTNAME kvorum-renew-certificates.service" > /run/kvorum.lock
+trap put_manifests_back EXIT
+if [ -e "$restarting" ]; then
+  put_manifests_back
+  wait_until_ready || true
+fi
+# A runbook may have stopped a component on purpose.
+for pod in $pods; do
+  [ -e "/etc/kubernetes/manifests/$pod.yaml" ] || postpone "/etc/kubernetes/manifests/$pod.yaml is missing"
+done
+systemctl is-active --quiet kubelet || postpone '\''the kubelet is not running'\''
+
+is_urgent=false
+if expires_within 14; then is_urgent=true; fi
+# The components may still use the old certificates, whose dates are no longer in the files.
+if [ -e "$archive.urgent" ]; then is_urgent=true; fi
+wait_for_turn
+if $is_urgent; then touch "$archive.urgent"; fi
+
+has_expired=false
+if expires_within 0; then has_expired=true; fi
+# kubeadm writes a key and its certificate separately, so an interrupted renewal starts again.
+[ -e "$archive.renewed" ] || renew
+# The kubelet waits longer and longer for a Pod that keeps failing, until it is restarted.
+if $has_expired; then systemctl restart kubelet; fi
+restart
+mv "$archive" "/var/lib/kvorum/kubernetes-$(date +%s).tar"
+rm -f "$archive".* "$status"
+touch "$finished"
+
+# The next master starts only once this one works. If it does not, the lease expires, and status.sh reports the API server.
+wait_until_ready || { echo '\''the certificates are renewed, but the API server is not ready'\'' && exit 0; }
+release_lease
+echo '\''the certificates are renewed'\''
+'
+  put_text /etc/kvorum/patches/kubeletconfiguration-client-ca+merge.json 644 root root '{
+  "authentication": {
+    "x509": {
+      "clientCAFile": "/etc/kvorum/pki/signing/ca.crt"
+    }
+  }
+}
 '
   put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
@@ -1612,7 +2149,7 @@ Type=xfs
 [Install]
 WantedBy=local-fs.target
 '
-  put_text /etc/systemd/system/kubelet.service 644 root root '[Unit]
+  put_text /etc/systemd/system/kubelet.service 600 root root '[Unit]
 Description=The Kubernetes node agent
 Wants=network-online.target
 After=network-online.target
@@ -1636,6 +2173,9 @@ WantedBy=multi-user.target
 '
   put_text /etc/systemd/system/kubelet.service.d/10-etcd.conf 644 root root '[Unit]
 RequiresMountsFor=/var/lib/etcd
+'
+  put_text /etc/systemd/system/kubelet.service.d/30-restrict-files.conf 644 root root '[Service]
+ExecStartPre=-/bin/sh /etc/kvorum/restrict-files.sh /var/lib/etcd
 '
   put_text /etc/systemd/system/haproxy.service.d/10-always.conf 644 root root '[Unit]
 Before=kubelet.service
@@ -1667,6 +2207,48 @@ Type=oneshot
 ExecStart=/bin/sh /etc/kvorum/token.sh
 Restart=on-failure
 RestartSec=30
+'
+  put_text /etc/systemd/system/kvorum-approve-kubelets.service 644 root root '[Unit]
+Description=Approve the serving certificates of planned kubelets
+ConditionPathExists=/etc/kubernetes/admin.conf
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh /etc/kvorum/approve-kubelets.sh
+LogLevelMax=notice
+'
+  put_text /etc/systemd/system/kvorum-approve-kubelets.timer 644 root root '[Unit]
+Description=Look for certificate requests of kubelets
+
+[Timer]
+OnCalendar=*-*-* *:*:00/20
+AccuracySec=10
+
+[Install]
+WantedBy=timers.target
+'
+  put_text /etc/systemd/system/kvorum-renew-certificates.service 644 root root '[Unit]
+Description=Renew the control-plane certificates if they expire within 90 days
+After=kubelet.service
+ConditionPathExists=/var/lib/kvorum/member
+
+[Service]
+Type=oneshot
+ExecStart=/bin/bash /etc/kvorum/renew-certificates.sh
+Restart=on-abnormal
+RestartSec=10
+TimeoutStartSec=1200
+'
+  put_text /etc/systemd/system/kvorum-renew-certificates.timer 644 root root '[Unit]
+Description=Check the control-plane certificates every hour
+
+[Timer]
+OnCalendar=hourly
+OnBootSec=30s
+RandomizedDelaySec=1min
+
+[Install]
+WantedBy=timers.target
 '
   put_text /etc/systemd/system/kvorum-join.service 644 root root '[Unit]
 Description=Join the Kubernetes cluster

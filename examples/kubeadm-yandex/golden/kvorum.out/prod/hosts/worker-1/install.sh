@@ -1083,9 +1083,7 @@ backend api-servers
 10.10.0.10 master-0
 10.10.128.11 master-1
 10.10.192.12 master-2
-10.10.0.20 worker-0
 10.10.128.21 worker-1
-10.10.192.22 worker-2
 '
   put_text /etc/kvorum/containerd/config-1.toml 644 root root 'version = 2
 
@@ -1364,6 +1362,7 @@ esac
 '
   put_text /etc/kubernetes/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
   put_text /etc/kvorum/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
+  put_text /etc/kvorum/pki/signing/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
   put_text /etc/kvorum/discovery.conf 600 root root 'apiVersion: v1
 kind: Config
 clusters:
@@ -1387,6 +1386,47 @@ current-context: prod
 }
 '
   put_text /etc/kvorum/kubelet-labels 644 root root 'topology.kubernetes.io/zone=ru-central1-d
+'
+  put_text /etc/kvorum/patches/kubeletconfiguration-hardening+merge.json 644 root root '{
+  "serverTLSBootstrap": true,
+  "seccompDefault": true
+}
+'
+  put_text /etc/kvorum/restrict-files.sh 644 root root '#!/bin/sh
+# Sets the permissions and owners that the CIS Kubernetes Benchmark requires. It runs before each start of the kubelet, because
+# kubeadm and packages write these files again.
+set -u
+
+for file in /var/lib/kubelet/config.yaml /etc/systemd/system/kubelet.service /usr/lib/systemd/system/kubelet.service \
+  /etc/systemd/system/kubelet.service.d/10-kubeadm.conf /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; do
+  # A file in a read-only /usr cannot be changed.
+  if [ -f "$file" ] && [ -w "$file" ] && [ "$(stat -L -c %a "$file")" != 600 ]; then chmod 600 "$file"; fi
+done
+
+etcd_data=${1:-}
+[ -n "$etcd_data" ] || exit 0
+# On a joining master, the kubelet starts before kubeadm creates the directory.
+mkdir -p "$etcd_data"
+chmod 700 "$etcd_data"
+# With the feature gate RootlessControlPlane, etcd runs as a user of kubeadm, who must remain the owner.
+[ "$(stat -L -c %u "$etcd_data")" = 0 ] || exit 0
+getent passwd etcd > /dev/null || systemd-sysusers --inline "u etcd - etcd $etcd_data"
+chown etcd:etcd "$etcd_data"
+'
+  put_text /etc/kvorum/installer/private.json 644 root root '{
+  "units": [
+    "kubelet.service"
+  ],
+  "directories": []
+}
+'
+  put_text /etc/kvorum/patches/kubeletconfiguration-client-ca+merge.json 644 root root '{
+  "authentication": {
+    "x509": {
+      "clientCAFile": "/etc/kvorum/pki/signing/ca.crt"
+    }
+  }
+}
 '
   put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
@@ -1475,7 +1515,7 @@ ExecStartPre=rm \
 ExecStartPre=/etc/kvorum/containerd/select-config.sh
 ExecStartPre=-/bin/bash /etc/kvorum/raise-limits.sh containerd.service
 '
-  put_text /etc/systemd/system/kubelet.service 644 root root '[Unit]
+  put_text /etc/systemd/system/kubelet.service 600 root root '[Unit]
 Description=The Kubernetes node agent
 Wants=network-online.target
 After=network-online.target
@@ -1496,6 +1536,9 @@ RestartSec=10
 
 [Install]
 WantedBy=multi-user.target
+'
+  put_text /etc/systemd/system/kubelet.service.d/30-restrict-files.conf 644 root root '[Service]
+ExecStartPre=-/bin/sh /etc/kvorum/restrict-files.sh
 '
   put_text /etc/systemd/system/kvorum-join.service 644 root root '[Unit]
 Description=Join the Kubernetes cluster
