@@ -194,7 +194,16 @@ describe('the Pod network', () => {
       KUBECTL.replace("'get node '*podCIDR*) ;;", () => answers),
       0o755,
     );
-    const onDisk = script.replaceAll('/sys/class/net/', '$DISK/net/').replaceAll('/run/flannel/', '$DISK/flannel/');
+    world.override(
+      'ip',
+      `'-4 -o address show dev cni0') cat "$DISK/bridge" 2> /dev/null ;;
+      'address del '*' dev cni0') sed -i "\\# $3#d" "$DISK/bridge" && echo "ip $*" >> "$LAB/changes" ;;
+      'address replace 10.244.2.1/24 dev cni0') ;;`,
+    );
+    const onDisk = script
+      .replace('reset_network 180', 'reset_network 10')
+      .replaceAll('/sys/class/net/', '$DISK/net/')
+      .replaceAll('/run/flannel/', '$DISK/flannel/');
     return world.run(onDisk, ['--node', 'master-2'], undefined, { DISK: '' });
   }
 
@@ -212,6 +221,22 @@ describe('the Pod network', () => {
   ])('with the plugin %s and flannel annotations on the Nodes "%s", it runs %j', async (plugin, annotated, changes) => {
     const outcome = await repair(plugin, annotated);
     expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, changes]);
+  });
+
+  test.each([
+    ['flannel', ['ip address del 10.244.77.1/24 dev cni0']],
+    ['cilium-cni', []],
+  ])('with the plugin %s and a second address on the bridge, it runs %j', async (plugin, changes) => {
+    world.write(AT, 'bridge', '5: cni0 inet 10.244.77.1/24\n5: cni0 inet 10.244.2.1/24\n');
+    const { code } = await repair(plugin, 'master-2');
+    expect([code, world.changes]).toEqual([0, changes]);
+  });
+
+  test('flannel is not restarted on a host that cannot start Pods', async () => {
+    world.write(AT, 'journal-kubelet', '"CreatePodSandbox for pod failed" err="failed to pull image"\n');
+    const { code, stdout } = await repair('flannel', 'master-1');
+    expect([code, world.changes]).toEqual([20, []]);
+    expect(stdout).toContain('the host cannot start Pods');
   });
 
   test('flannel is restarted only once the controller manager has given the Node a subnet', async () => {

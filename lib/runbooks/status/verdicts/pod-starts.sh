@@ -27,7 +27,8 @@ check_pulls() {
   local kind pod image registry error advice rank=$RANK_NODE_PREREQUISITES
   if [ -z "${answers[$host failed-pull]-}" ]; then return; fi
   read -r kind pod image registry error <<< "${answers[$host failed-pull]}"
-  if ! is_waiting "$pod"; then return; fi
+  # Without the API, an add-on can wait.
+  if ! is_waiting "$pod" || [[ $kind != sandbox && $pod != *-"$host" && -z $admin_master ]]; then return; fi
   if [[ $pod = kube-system/*-"$host" && " $masters " = *" $host "* ]]; then
     rank=$RANK_MASTER_KUBELET
     if [ "${answers[$host etcd]-}" = silent ]; then state[$host]=repairable; fi
