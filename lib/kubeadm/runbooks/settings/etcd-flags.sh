@@ -100,6 +100,8 @@ if ! wait_until "$start_seconds" member_serves has_exited_twice; then
 elif [ -n "$stopped_api" ] && ! { start_static_pods kube-apiserver && wait_until "$start_seconds" api_server_is_ready; }; then
   failure="the API server of $host did not become ready with the new settings of etcd"
 else
+  # An API server that was left running should have reconnected before the next member stops.
+  wait_until 60 api_server_is_ready || true
   rm -rf @previous@ @rolled_back@
   return
 fi

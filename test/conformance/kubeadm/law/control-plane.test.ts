@@ -120,7 +120,10 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       world.write(
         address,
         'run/install.sh',
-        installer.replace(/\nmain .*\n$/, "\nmode=install only=('/etc/kubernetes/*.yaml'); put_files\n"),
+        installer.replace(
+          /\nmain .*\n$/,
+          "\nmode=install only=('/etc/kubernetes/*.yaml' '/etc/kvorum/pki/signing/*'); put_files\n",
+        ),
       );
       world.write(
         address,
@@ -205,6 +208,7 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       edit(world.path(`disks/${address}/${ETCD}`), ['- etcd\n', `- etcd\n    - ${word}\n`]);
 
     beforeEach(async () => {
+      world.override('curl', `*':2381/health'*) ;;`);
       world.override(
         'etcdctl',
         `'get kvorum') own=\${ETCDCTL_ENDPOINTS#https://}; manifest=$LAB/disks/\${own%:*}/${ETCD}
@@ -248,14 +252,14 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       expect(await findings()).toEqual([]);
     });
 
-    test('a quota below the size of the database restarts nothing', async () => {
+    itAtLength('a quota below the size of the database restarts nothing', async () => {
       const { code, stdout, stderr } = await reconfigure({
         'Kubeadm.extraArgs': { etcd: { 'quota-backend-bytes': '20000' } },
       });
       expect([code, stdout + stderr, restarts()]).toEqual([20, expect.stringContaining('reject all writes'), []]);
     });
 
-    test('a run continues after a master has rebooted while its member was stopped', async () => {
+    itAtLength('a run continues after a master has rebooted while its member was stopped', async () => {
       await reconfigure(LARGER_QUOTA, { masters: '1' });
       await onHost(
         MASTERS[1].address,
@@ -290,7 +294,7 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       expect(await findings(changes, lock)).toEqual([]);
     });
 
-    test('exposeMetrics gives each master its own address, and its removal leaves nothing', async () => {
+    itAtLength('exposeMetrics gives each master its own address, and its removal leaves nothing', async () => {
       const patches = () => Object.keys(textsBelow(world.path(`disks/${FIRST}/etc/kvorum/patches`)));
       const exposed = { 'Kubeadm.exposeMetrics': true };
       const scheduler = () => world.read(MASTERS[1].address, 'etc/kubernetes/manifests/kube-scheduler.yaml');
