@@ -43,7 +43,9 @@ it('names the current folder in words', () => {
 });
 
 it('names the cluster with --name, in every file', () => {
-  expect(kvorum('init', at('new'), '--yes', '--name', 'eu-1', '--infrastructure', 'libvirt').code).toBe(0);
+  expect(
+    kvorum('init', at('new'), '--yes', '--name', 'eu-1', '--infrastructure', 'libvirt', '--masters', '1').code,
+  ).toBe(0);
   const { [ARCHIVE]: _archive, ...texts } = textsBelow(at('new'));
   expect(texts['cluster.ts']).toContain("const result = new MultiMasterCluster(app, 'eu-1', {");
   expect(Object.values(texts).join('\n')).not.toMatch(/\bprod\b/);
