@@ -6,8 +6,15 @@ import { MachineOs, SystemdUnit, UpdateReboots } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
 import { OutputFile } from '../../lib/core/output/output-file';
+import type { Program } from '../cluster/changed-programs';
+import { adopted, changed } from '../cluster/changed-programs';
 import { rebootsOf } from '../machine/reboots';
+import { freshFolder } from '../support/folders';
+import { silentStderr } from '../support/stderr';
 import { hosts, kubeadm, lab, MASTERS, OWN_IMAGE, WORKERS } from './clusters';
+
+const folder = freshFolder();
+silentStderr();
 
 const contains = { ...OWN_IMAGE, crio: true, cniPlugins: '/usr/libexec/cni' };
 const FLATCAR = MachineOs.flatcar({ release: '4230.2.0', contains });
@@ -83,4 +90,14 @@ test('hosts take turns in a cluster that no runbook can update', () => {
   const made = cluster({ os: ALT, masters: MASTERS.map((host) => ({ ...host, os: FLATCAR })) });
   expect(reboots(made)).toEqual(['Mon 01:00', 'Tue 01:00', 'Wed 01:00', 'always']);
   expect(runbookFile(made, 'update-hosts.sh')).toBeUndefined();
+});
+
+test('the plan of a cluster whose hosts reboot at any time names the runbook that ends it', () => {
+  const program =
+    (...parts: readonly IMachinePart[]): Program =>
+    (app) =>
+      lab(app, kubeadm({ phase: 'steady' }), { infrastructure: hosts({ os: FLATCAR, parts }) });
+  const { text } = changed(program(), adopted(program(new UpdateReboots({ window: 'always' })), folder()));
+  expect(text.replace(/\s+/g, ' ')).toContain('update-hosts turns automatic reboots off');
+  expect(text).not.toContain('needs a runbook');
 });

@@ -54,6 +54,9 @@ const PROPS = object<UpdateRebootsProps>({
 /** The setting that the part claims: `never`, `always`, or a window as `Mon 03:00 60`. */
 export const REBOOT_SETTING = 'the time of reboots for updates';
 
+/** The file that the part writes for Zincati. */
+export const ZINCATI_FILE = '/etc/zincati/config.d/90-reboots.toml';
+
 /** The unit that reboots a system for updates; undefined if none is known to be enabled. */
 export function rebootUnitOf(os: MachineOs): string | undefined {
   return os._traits.rebootUnit;
@@ -98,7 +101,7 @@ export class UpdateReboots implements IMachinePart {
     if (window === 'always') return;
     if (machine.os.variant === 'fcos') {
       const contents = FileText.toml({ updates: window === 'never' ? { enabled: false } : periodic(window) });
-      machine.addFile({ path: '/etc/zincati/config.d/90-reboots.toml', overwrite: true, contents, mode: 0o644 });
+      machine.addFile({ path: ZINCATI_FILE, overwrite: true, contents, mode: 0o644 });
     } else if (window === 'never') {
       // Mask the unit instead of writing update.conf, which the user's program may need for the update channel and
       // server.
