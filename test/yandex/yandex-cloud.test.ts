@@ -8,8 +8,8 @@ import { YandexCloud, YandexNetwork } from 'kvorum/yandex';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
 import { adopted, changed, outputOf } from '../cluster/changed-programs';
-import { codeAndProperty, refusals } from '../support/errors';
-import { findingsOf, found } from '../support/findings';
+import { refusals } from '../support/errors';
+import { found } from '../support/findings';
 import { newFolder, removeFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import type { Stack } from './cloud-cluster';
@@ -192,7 +192,8 @@ describe('rejects', () => {
       cluster(app, { sshClients: ['10.0.0.0/8'], ...change });
       return found(app);
     };
-    expect(codes({ zones, backend })).toEqual([]);
-    expect(codes({ zones })).toEqual(['KV7112 prod infrastructure.backend']);
+    const ofBackup = 'KV4522 prod/etcd-backup offCluster';
+    expect(codes({ zones, backend })).toEqual([ofBackup]);
+    expect(codes({ zones })).toEqual([ofBackup, 'KV7112 prod infrastructure.backend']);
   });
 });

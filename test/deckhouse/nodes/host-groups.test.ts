@@ -251,6 +251,7 @@ describe('SSH access', () => {
       distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium() }),
       infrastructure: new ExistingHosts({ masters, installerSsh: access('admin') }),
     });
+    asRunning(prod);
     expect(connectionOf(prod)).toContain('sshUser: admin\n');
     expect([usersOf(prod), credentialsOf(prod)]).toEqual([{}, {}]);
   });
