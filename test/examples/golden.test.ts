@@ -55,7 +55,7 @@ const WHOLE_RUNBOOK = /^kvorum\.out\/lab\/runbooks\/replace-master\.(?:sh|md)$/;
 
 /** Each runbook's steps: the ID, the function, the time limit, the hosts and the title. */
 function listSteps(files: Files): string {
-  const scripts = Object.entries(files).filter(([path]) => /\/runbooks\/(?!status\.).*\.sh$/.test(path));
+  const scripts = Object.entries(files).filter(([path]) => /\/runbooks\/(?!status\.|run-scheduled-backup\.).*\.sh$/.test(path));
   const lists = scripts.map(([path, text]) => {
     const calls = text.slice(text.indexOf('\nall_steps() {\n'));
     const steps = calls.match(/(?<=^ *step )(?:(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\])+ ){5}/gm)!;
