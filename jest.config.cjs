@@ -50,6 +50,8 @@ const SLOW = [
   'kubeadm/(law/plans|safe-defaults|addon-settings)',
   'cli/(plan-of-update|adopt|accept-by-hand)',
   'tools/init-law',
+  'terraform/locks',
+  'deckhouse/new-cluster',
   'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order)',
   'deckhouse/nodes/host-groups',
@@ -58,7 +60,7 @@ const SLOW = [
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'libvirt/changes',
   'machine/(cloud-init|downloads)',
-  'yandex/(access|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers|machine-changes|own-app)',
+  'yandex/(access|new-and-running|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers|machine-changes|own-app)',
 ].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');

@@ -51,6 +51,10 @@ const SLOW_TESTS = [
   'yandex/yandex-cloud',
   // The convergence law: every change of a program gets a row in the plan, or is rejected.
   'kubeadm/law/plans',
+  // A new cluster is safe without any prop, and a running one keeps what could harm it.
+  'kubeadm/safe-defaults',
+  'tools/init-law',
+  'yandex/new-and-running',
   // The verdicts of status.sh, and the programs in the manual.
   'runbooks/scripts/status/status-(lost|output)',
   'docs/(snippets|docstrings|advice)',
@@ -65,8 +69,9 @@ const REAL_PROGRAMS = [
   'conformance/etcd/(etcd-backup|backup-law)',
   'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors|newer-release|helm-charts|changed-secrets)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
-  'conformance/terraform/terraform-(apply|workers|masters)',
+  'conformance/terraform/(terraform-(apply|workers|masters)|state-lock)',
   // Leaks.
+  'conformance/kubeadm/intermediate-ca',
   'conformance/(cli/apply|cli/restore|cli/diff|cli/server-check|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
 ];
 
