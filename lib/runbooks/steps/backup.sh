@@ -75,10 +75,10 @@ missing_keys() {
     flag() { manifest "$1" | sed -nE "s/^ *- [\"']?--$2(=[^\"' ]*).*/\1/p" || true; }
     # path_on_host PATH: where a file of the API server's Pod is on the master. The longest mount point wins.
     path_on_host() {
-      local own_kubectl
-      read -ra own_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+      local local_kubectl
+      read -ra local_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
       # shellcheck disable=SC2016 # these are variables of the template
-      manifest kube-apiserver | "${own_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
+      manifest kube-apiserver | "${local_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
         {{- range $mount := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
         {{- if eq .name $mount.name}}{{println $mount.mountPath .hostPath.path}}{{end}}{{end}}{{end}}' 2> /dev/null | awk -v path="$1" '
         { sub(/\/$/, "", $1); sub(/\/$/, "", $2) }
