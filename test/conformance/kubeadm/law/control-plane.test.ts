@@ -252,7 +252,7 @@ describeConformance('the control plane and the accepted program', { judges: ['ku
       expect(await findings()).toEqual([]);
     });
 
-    itAtLength('a quota below the size of the database restarts nothing', async () => {
+    test('a quota below the size of the database restarts nothing', async () => {
       const { code, stdout, stderr } = await reconfigure({
         'Kubeadm.extraArgs': { etcd: { 'quota-backend-bytes': '20000' } },
       });
