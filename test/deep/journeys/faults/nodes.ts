@@ -13,7 +13,9 @@ const LOSE_PAUSE_IMAGE = `set -e
   ctr -n k8s.io images list | awk '{ digest[$1] = $3 } $1 ~ "/pause:" { pause = $3 } END { for (name in digest) if (digest[name] == pause) print name }' |
     xargs ctr -n k8s.io images remove`;
 
-const DROP_FORWARDING = `nft add table inet filter
+const DROP_FORWARDING = `set -e
+  apt-get update && apt-get install --yes nftables
+  nft add table inet filter
   nft 'add chain inet filter forward { type filter hook forward priority 0; policy drop; }'`;
 
 /** The bridge plugin only minds an address that comes before its own. */
