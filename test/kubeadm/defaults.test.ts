@@ -73,7 +73,7 @@ describe('the software of kubeadm', () => {
   const endpoint = (): IApiEndpoint => new NodeLocalEndpoint({ programs: BalancerPrograms.inImage() });
 
   it('lists no tool image without a backup', () => {
-    const files = render(cluster(DEBIAN, { runbooks: false }));
+    const files = render(cluster(DEBIAN, { runbooks: false, etcd: { backup: false } }));
     expect(files.find(({ path }) => path.endsWith('images.txt'))!.text).not.toContain('curl');
   });
 

@@ -33,6 +33,8 @@ describe('in the bootstrap phase', () => {
       'kvorum-token.service',
       'kvorum-await-joins.service',
       'kvorum-await-joins.timer',
+      'kvorum-renew-certificates.service',
+      'kvorum-renew-certificates.timer',
       'kvorum-network.service',
       'kvorum-init.service',
     ]);
@@ -40,6 +42,8 @@ describe('in the bootstrap phase', () => {
       'kvorum-token.service',
       'kvorum-await-joins.service',
       'kvorum-await-joins.timer',
+      'kvorum-renew-certificates.service',
+      'kvorum-renew-certificates.timer',
       'kvorum-join.service',
     ]);
     expect(unitsOf(cluster, 'worker01')).toEqual(['kvorum-join.service']);

@@ -143,7 +143,7 @@ it('BOOT.md explains how to inspect each host, and does not mention libvirt for 
 
 it('rejects Deckhouse', () => {
   const distribution = new Deckhouse({ release: DeckhouseRelease.DEFAULT });
-  expect(codesOf(() => clusterOf({}, { distribution, endpoint: undefined }))).toEqual(['KV2205']);
+  expect(codesOf(() => clusterOf({}, { distribution, endpoint: undefined, etcd: undefined }))).toEqual(['KV2205']);
 });
 
 it.each([
