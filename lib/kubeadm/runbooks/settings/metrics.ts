@@ -11,17 +11,19 @@ export const WRITE_METRICS_PATCHES = BASH.definition('write_metrics_patches', {
   scheduler_port: METRICS_PORTS['kube-scheduler'],
 });
 
+/** Defines `plan_patches` on a master. */
+export const PLAN_PATCHES = [
+  WRITE_METRICS_PATCHES,
+  BASH.definition('plan_patches', { patches: PATCHES, mark: METRICS_MARK }),
+].join('\n');
+
 /**
- * Lines for a master that print the `patches` of an `InitConfiguration`, as `$settings` needs them.
+ * Lines for a master that print the `patches` of an `InitConfiguration`, as `$settings` needs them. They need `PLAN_PATCHES`.
  *
  * @param folder The folder for the manifests, as a shell expression. The patches get one next to it.
  */
 export function printPlannedPatches(folder: string): string {
-  return [
-    WRITE_METRICS_PATCHES,
-    BASH.definition('plan_patches', { patches: PATCHES, mark: METRICS_MARK }),
-    BASH.body('with_planned_patches', { folder }),
-  ].join('\n');
+  return BASH.body('with_planned_patches', { folder });
 }
 
 /** The lines with which `apply_settings` keeps the patches of `printPlannedPatches` on the master. */

@@ -60,6 +60,7 @@ define_comparison() {
         }' <<< "$fields"
     done | sed -E '/^etcd: --(experimental-initial-corrupt-check.true|feature-gates.InitialCorruptCheck=true|(experimental-)?watch-progress-notify-interval.5s)$/d' | sort -u
   }
+  # @plan_patches@
   # list_planned CONFIGURATION
   list_planned() {
     local folder settings=$1

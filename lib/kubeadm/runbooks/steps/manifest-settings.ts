@@ -2,7 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { ClusterVersion } from '../../facts/kubeadm-api';
 import { kubeadmApi } from '../../facts/kubeadm-api';
 import { PATCHES } from '../../facts/paths';
-import { printPlannedPatches } from '../settings/metrics';
+import { PLAN_PATCHES, printPlannedPatches } from '../settings/metrics';
 import source from './manifest-settings.sh';
 
 const BASH = new BashFile(source);
@@ -17,10 +17,14 @@ export interface ManifestScope {
 
 /**
  * Lines for a master that print its `InitConfiguration`, as the next document after the `ClusterConfiguration` in `$settings`.
- *
- * @param folder Where kubeadm writes the manifests, as a shell expression.
+ * kubeadm must write the manifests to `$new`.
  */
-export function printInitConfiguration(cluster: ClusterVersion, patches?: string, folder = '$new'): string {
+export function printInitConfiguration(cluster: ClusterVersion, patches?: string): string {
+  const lines = printForFolder(cluster, patches, '$new');
+  return patches === PATCHES ? `${PLAN_PATCHES}\n${lines}` : lines;
+}
+
+function printForFolder(cluster: ClusterVersion, patches: string | undefined, folder: string): string {
   const ofHost = BASH.lines('this_host', { api: kubeadmApi(cluster) });
   if (patches === undefined) return ofHost;
   const ofPatches = patches === PATCHES ? printPlannedPatches(folder) : BASH.lines('with_patches', { folder: patches });
@@ -35,7 +39,8 @@ export function defineComparison(cluster: ClusterVersion, { patches, hasEtcd }: 
   return BASH.lines('define_comparison', {
     pods: [...(hasOthers ? OTHER_PODS : []), ...(hasEtcd === false ? [] : ['etcd'])].join(' '),
     find_stored: hasOthers ? BASH.lines('find_stored') : '',
-    this_host: printInitConfiguration(cluster, patches, '$folder'),
+    plan_patches: patches === PATCHES ? PLAN_PATCHES : '',
+    this_host: printForFolder(cluster, patches, '$folder'),
     plan_others: hasOthers ? BASH.lines('plan_others') : '',
     plan_etcd: hasEtcd === false ? '' : BASH.lines('plan_etcd'),
   });
