@@ -86,7 +86,7 @@ check() {
   for host in $masters $workers; do
     if [[ -n ${answers[$host kube-proxy-outdated]-} && -z $lock_holder$unfinished ]]; then
       found kube-proxy-outdated "$RANK_DIFFERENCE" note "$host" 'kube-proxy has not restarted since its ConfigMap changed, so it may have other settings than the program. Replace its Pod: %s' \
-        "$(kubectl_command "-n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=$host")"
+        "$(unless_stuck host-network "$(kubectl_command "-n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName=$host")" "$host")"
     fi
     names=$(setting_names "$host" settings-of-kubelet)
     if [ -n "$names" ]; then

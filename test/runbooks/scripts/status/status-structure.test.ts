@@ -1,6 +1,7 @@
 /** What bash does not check in status.sh until a rare branch runs, or never. */
 import { runbooksOf } from 'kvorum/operations';
 
+import { useProject } from '../../../kubeadm/law/project';
 import { SHAPES } from '../../every-plan';
 import { repeatedFunctions } from '../../host-blocks';
 import { kubeadmShape } from '../../shapes';
@@ -17,6 +18,14 @@ const distinct = (names: readonly string[]): readonly string[] => [...new Set(na
 const findAll = (pattern: RegExp): readonly string[] => distinct(SCRIPTS.flatMap((text) => text.match(pattern) ?? []));
 
 describe('answers', () => {
+  const synth = useProject();
+  let all: readonly string[];
+  beforeAll(() => {
+    // Only a cluster with a lock is compared with its program.
+    const settings = { 'Kubeadm.extraArgs': { kubelet: { v: '2' } }, 'Kubeadm.kubeProxy': { mode: 'nftables' } };
+    all = [...SCRIPTS, synth(settings, synth(settings)).read('runbooks/status.sh')];
+  });
+
   // The verdicts are shared, so a key may come from the questions of another kind of cluster.
   function findUnproducedKeys(scripts: readonly string[]): readonly string[] {
     const produced = new Set(scripts.flatMap(keysProduced));
@@ -24,7 +33,7 @@ describe('answers', () => {
   }
 
   test('every key that is read is also produced', () => {
-    expect(findUnproducedKeys(SCRIPTS)).toEqual([]);
+    expect(findUnproducedKeys(all)).toEqual([]);
   });
 
   test.each([
@@ -40,7 +49,7 @@ describe('answers', () => {
     ['request logs', 'request log', 'logs'],
     ['\nunscheduled {{', '\nunsheduled {{', 'unscheduled'],
   ])('the typo of %j as %j is found', (right, wrong, key) => {
-    expect(findUnproducedKeys(SCRIPTS.map((text) => text.replaceAll(right, () => wrong)))).toEqual([key]);
+    expect(findUnproducedKeys(all.map((text) => text.replaceAll(right, () => wrong)))).toEqual([key]);
   });
 });
 
