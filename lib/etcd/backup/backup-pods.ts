@@ -165,7 +165,7 @@ function script(
     WORK: WORK.mountPath,
     BACKUPS: BACKUPS.mountPath,
     PKI: PKI.mountPath,
-    ...(external === undefined ? { ENDPOINT: props.endpoint } : { MEMBERS: external.endpoints.join(' ') }),
+    ...(external === undefined ? { ENDPOINT: props.endpoint } : { MEMBERS: external.endpoints.toSorted().join(' ') }),
     CLIENT_CA: CLIENT_CA.mountPath,
     CLIENT_CERTIFICATE: CLIENT_CERTIFICATE.mountPath,
     CLIENT_KEY: CLIENT_KEY.mountPath,
