@@ -1,5 +1,3 @@
-import { isIPv6 } from 'node:net';
-
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
@@ -10,7 +8,7 @@ import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { fieldAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { Duration } from '../../core/values/duration';
-import { isIpAddress } from '../../core/values/host';
+import { IPV6_FORM, isIpAddress } from '../../core/values/host';
 import { Cidr, Ipv4, NETWORK_FORM } from '../../core/values/ip';
 import { coreDnsOptions } from '../configuration/addon-settings';
 import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
@@ -63,7 +61,7 @@ function validateListeners(fields: KubeProxyOptions, hostCount: number): readonl
 
 function isNetwork(value: string): boolean {
   const [, address = '', length] = /^(.+)\/(\d{1,3})$/.exec(value) ?? [];
-  return NETWORK_FORM.pattern!.test(value) || (isIPv6(address) && Number(length) <= 128);
+  return NETWORK_FORM.pattern!.test(value) || (IPV6_FORM.pattern.test(address) && Number(length) <= 128);
 }
 
 function validateNetworks(fields: KubeProxyOptions): readonly Diagnostic[] {
