@@ -10,6 +10,7 @@ const INTERNAL = {
   KVORUM_COLOR: 'tells a script that its piped output reaches a terminal',
   KVORUM_CONFIRMED: 'passes on a confirmation that the operator has already typed',
   KVORUM_ERROR: 'a constant in TypeScript, not a variable',
+  KVORUM_EXPOSE_METRICS: 'marks a ClusterConfiguration with exposeMetrics',
   KVORUM_PLAN_FOLDER: 'tells the program that a command runs it for a plan',
   KVORUM_PLAN_EMERGENCY: 'an option of such a run',
   KVORUM_PLAN_GENERATED: 'an option of such a run',

@@ -55,7 +55,9 @@ const WHOLE_RUNBOOK = /^kvorum\.out\/lab\/runbooks\/replace-master\.(?:sh|md)$/;
 
 /** Each runbook's steps: the ID, the function, the time limit, the hosts and the title. */
 function listSteps(files: Files): string {
-  const scripts = Object.entries(files).filter(([path]) => /\/runbooks\/(?!status\.|run-scheduled-backup\.).*\.sh$/.test(path));
+  const scripts = Object.entries(files).filter(([path]) =>
+    /\/runbooks\/(?!status\.|run-scheduled-backup\.).*\.sh$/.test(path),
+  );
   const lists = scripts.map(([path, text]) => {
     const calls = text.slice(text.indexOf('\nall_steps() {\n'));
     const steps = calls.match(/(?<=^ *step )(?:(?:'[^']*'|"[^"]*"|\\.|[^\s'"\\])+ ){5}/gm)!;
@@ -79,14 +81,14 @@ function rendered(app: ClusterApp): Files {
   return Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-const MAX_REPAIR_HOST_LINES = 2350;
+const MAX_REPAIR_HOST_LINES = 2320;
 
 /** An operator must be able to read a script: it defines each function once, and repair-host.sh does not grow. */
 function checkScripts(files: Files): void {
   const problems = Object.entries(files).flatMap(([path, text]) => {
     if (!path.endsWith('.sh')) return [];
-    // An installer contains the files that it delivers, which are scripts of their own.
-    const code = text.replace(/^ {2}put_text [^'\n]*'(?:[^']|'\\'')*'$/gm, '');
+    // An installer contains the files that it delivers, which are scripts of their own. kubeadm's settings are not code either.
+    const code = text.replace(/^(?: {2}put_text [^'\n]*|configuration=)'(?:[^']|'\\'')*'$/gm, '');
     const lines = code.trimEnd().split('\n').length;
     return [
       ...repeatedFunctions(code).map((name) => `${path} repeats ${name}`),

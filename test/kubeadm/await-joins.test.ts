@@ -29,7 +29,7 @@ it('hosts with an installer renew the token only with acceptJoins', () => {
     const app = ClusterApp.forTesting();
     debianCluster(app, props);
     const { text } = app.render().find(({ path }) => path === 'lab/hosts/m1/install.sh')!;
-    return /^enabled_units=.*/m.exec(text)![0].match(/\S+\.timer/g);
+    return /^enabled_units=.*/m.exec(text)![0].match(/kvorum-(?:token|await-joins)\.timer/g);
   };
   expect([timers({}), timers({ acceptJoins: true })]).toEqual([null, ['kvorum-token.timer']]);
 });

@@ -36,7 +36,7 @@ parse_verified() {
   done
   grep -qE "found $verified_id \"[$](RANK|rank)" "$0"
 }
-# is_on_verified_host INDEX
+# is_on_verified_host INDEX: whether this finding names a host of the verified one.
 is_on_verified_host() {
   local one
   for one in $verified_hosts; do
@@ -44,7 +44,7 @@ is_on_verified_host() {
   done
   return 1
 }
-# is_verified_finding INDEX
+# is_verified_finding INDEX: whether this is the finding that the repair should have ended.
 is_verified_finding() {
   [[ ${finding_ids[$1]} = "$verified_id" && ${verified_subject:-${finding_subjects[$1]}} = "${finding_subjects[$1]}" ]] &&
     { [[ -z $verified_hosts || -z ${finding_places[$1]} ]] || is_on_verified_host "$1"; }

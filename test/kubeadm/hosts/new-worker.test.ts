@@ -64,8 +64,9 @@ test('with Ignition, no config changes, and the ConfigMap has the new worker', (
   expect(JSON.stringify(cluster.toJson())).toContain('w2 10.77.0.22');
 });
 
-test('by default, every host gets its name and address', () => {
-  expect(changesByNewWorker(debian, {})).toEqual(expect.arrayContaining(['w1 /etc/hosts', 'w1 containerd.service']));
+test("with hostsFile: 'all', every host gets its name and address", () => {
+  const changes = changesByNewWorker(debian, { hostsFile: 'all' });
+  expect(changes).toEqual(expect.arrayContaining(['w1 /etc/hosts', 'w1 containerd.service']));
 });
 
 test('a worker resolves the masters, the endpoint and itself', () => {

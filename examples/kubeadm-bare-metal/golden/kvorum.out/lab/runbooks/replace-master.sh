@@ -7,6 +7,7 @@
 #   --address    the address of the new machine, if it differs from the old one
 #   --check      show which steps are done, and change nothing
 #   --until STEP stop after this step
+#   --fixes FINDING  end by checking that status.sh no longer has this finding
 #   --powered-off MASTER,...  confirm that these masters are off, if the script cannot tell and asks for it
 #   --accept-host-keys  trust the SSH keys of new hosts. A changed key is never accepted
 #   --lang ru    print messages in Russian (the default if LANG is Russian)
@@ -14,7 +15,7 @@
 # replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh and the program's `login`, or with the command in KVORUM_SSH, which is called with an address and a command to run.
 # The local kubectl is used, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
+# Exit codes: 0 done, 4 the finding remains, 5 it could not be checked, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Variables that are only sent to hosts look unused.
 # shellcheck disable=SC2034
@@ -55,7 +56,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=f4ea0f3b46eaed38
+plan=e390a867b8b4c6cd
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -746,7 +747,9 @@ set_progress() { printf '%s\n' "$1" > "$work/progress"; }
 print_progress() {
   local detail=''
   read -r detail 2> /dev/null < "$work/progress" || true
-  if [ -n "$detail" ]; then tell 'wait  %s (%s s): %s' "$1" "$2" "$detail"; fi
+  if [ -z "$detail" ]; then return; fi
+  tell 'wait  %s (%s s): %s' "$1" "$2" "$detail"
+  if [ "$2" -ge 45 ] && declare -F "${diagnosis-}" > /dev/null; then "${diagnosis[@]}" 2> /dev/null | tr -d '\000-\011\013-\037' | sed 's/^/      /'; fi
 }
 # give_up CODE CAUSE: prints the step, the rollback, the cause and the next command. Then it calls the runbook's clean_up, if any.
 give_up() {
@@ -818,6 +821,11 @@ lock_host() {
     set_progress "$(tell 'waiting for the lock on %s' "$1")"
     sleep 0.5
   done
+}
+
+# verify_repair: repeats the check of status.sh that has advised this run. Fails with 4 if its finding remains, and with 5 if that is unknown.
+verify_repair() {
+  [ -z "$fixes" ] || "$BASH" "$(dirname "$0")/status.sh" --lang "$language" --verify "$fixes" || return $(($? == 4 ? 4 : 5))
 }
 
 # --- the SSH host keys of new machines
@@ -959,7 +967,7 @@ stop_if_requested() {
   exit 0
 }
 # step ID KIND SECONDS HOSTS TITLE ROLLBACK [PHRASE [HINT]]: checks, acts, and waits until the check passes.
-step() { with_progress "$1" run_step "$@"; }
+step() { diagnosis=("diagnose_$2" "${4%% *}") && with_progress "$1" run_step "$@"; }
 run_step() {
   local id=$1 kind=$2 limit=$3 hosts=() status begin=$SECONDS acted='' has_begun='' shown='' failures=0 is_harmless title goal=''
   local repeats=0 next_report=0 log_size output interacts='' all_hosts host
@@ -1169,10 +1177,10 @@ missing_keys() {
   flag() { manifest "$1" | sed -nE "s/^ *- [\"']?--$2(=[^\"' ]*).*/\1/p" || true; }
   # path_on_host PATH: where a file of the API server's Pod is on the master. The longest mount point wins.
   path_on_host() {
-    local own_kubectl
-    read -ra own_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+    local local_kubectl
+    read -ra local_kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
     # shellcheck disable=SC2016 # these are variables of the template
-    manifest kube-apiserver | "${own_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
+    manifest kube-apiserver | "${local_kubectl[@]}" patch --local --type=merge --patch={} --filename=- --output=go-template='
       {{- range $mount := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
       {{- if eq .name $mount.name}}{{println $mount.mountPath .hostPath.path}}{{end}}{{end}}{{end}}' 2> /dev/null | awk -v path="$1" '
       { sub(/\/$/, "", $1); sub(/\/$/, "", $2) }
@@ -1387,6 +1395,15 @@ HOST
 do_start_join() {
 about "$1"
 discovery=$(on serving << 'HOST'
+print_binding() {
+  printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
+    "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
+}
+{
+  print_binding bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token
+  print_binding approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token
+  print_binding rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes
+} | kubectl auth reconcile -f - > /dev/null
 token=$(kubeadm token create --ttl=1h)
 server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
 ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
@@ -1409,14 +1426,23 @@ for unit in kvorum-init kvorum-join kvorum-network; do
 done
 HOST
 }
+diagnose_start_join() {
+on "$1" << 'HOST'
+journalctl --unit=kubelet --since=-2min --output=cat | awk '
+  /^E[0-9]+ / { sub(/^[^]]*\] /, ""); last = $0; if (/certificate signing request|signed certificate/) request = $0 }
+  END { if (last) print "the last error of the kubelet: " (request ? request : last) }'
+HOST
+}
 
 # The master works: etcd, API server, controllers, node
 is_master_works() {
 about "$1"
 on "$1" << 'HOST'
 serves "$address" || { echo "no: etcd does not answer" && return; }
+responds() { curl --silent --fail --insecure --max-time 5 --output /dev/null "$1"; }
 for url in "https://$address:6443/readyz" https://127.0.0.1:10257/healthz https://127.0.0.1:10259/healthz; do
-  if ! curl --silent --fail --insecure --max-time 5 --output /dev/null "$url"; then echo "no: $url does not answer" && return; fi
+  if responds "$url" || { [[ $url = */healthz ]] && responds "${url/127.0.0.1/$address}"; }; then continue; fi
+  echo "no: $url does not answer" && return
 done
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
@@ -1460,7 +1486,7 @@ HOST
 # --- options
 
 mode=run last_step='' changed='' confirmed='' current='the beginning' rollback='there is nothing to roll back'
-again='' announced='' passed='' powered_off='' skipped='' is_interactive=''
+again='' announced='' passed='' powered_off='' skipped='' is_interactive='' fixes=''
 # The hosts whose steps are not run.
 left_out=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
@@ -1485,6 +1511,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --check) mode=check ;;
     --lang) value "$@" && language=$2 && shift ;;
+    --fixes) value "$@" && fixes=$2 && shift ;;
     --until) value "$@" && last_step=$2 && shift ;;
     --powered-off) value "$@" && powered_off+=${powered_off:+,}$2 && shift ;;
     --accept-host-keys) export KVORUM_ACCEPT_HOST_KEYS=1 ;;
@@ -1555,7 +1582,11 @@ if ! awk '$2 == "begins" { begun = 1 } $1 == "END" { begun = 0 } END { exit !beg
 answer serves "$address"
 HOST
 )
-  if [ "$answer" = yes ]; then say "$dead works: there is nothing to replace." && exit 0; fi
+  if [ "$answer" = yes ]; then
+    say "$dead works: there is nothing to replace."
+    if [ "$mode" = run ]; then verify_repair; fi
+    exit
+  fi
 fi
 # resolve_name NAME: prints its IP addresses. macOS has no getent.
 resolve_name() {
@@ -1690,6 +1721,9 @@ if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 # Under `kvorum apply`, this would read as the result of the whole run.
 if [ -z "$changed" ] && ! is_under_apply; then tell 'Nothing in the cluster had to be changed.'; fi
+# The journal is closed first, because status.sh tolerates differences while a runbook is unfinished.
+verify_repair && exit_code=0 || exit_code=$?
 last_message=Done.
-say "$(in_language "$last_message")"
+if [ "$exit_code" = 0 ]; then say "$(in_language "$last_message")"; fi
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi
+if [ "$exit_code" != 0 ]; then exit "$exit_code"; fi

@@ -62,6 +62,16 @@ apiServer:
       value: /etc/kubernetes/encryption/config.yaml
     - name: authentication-config
       value: /etc/kubernetes/authentication/config.yaml
+    - name: profiling
+      value: "false"
+    - name: service-account-extend-token-expiration
+      value: "false"
+    - name: kubelet-certificate-authority
+      value: /etc/kubernetes/pki/ca.crt
+    - name: admission-control-config-file
+      value: /etc/kubernetes/pod-security/config.yaml
+    - name: client-ca-file
+      value: /etc/kvorum/pki/signing/ca.crt
   extraVolumes:
     - name: audit-policy
       hostPath: /etc/kubernetes/audit/policy.yaml
@@ -83,10 +93,36 @@ apiServer:
       mountPath: /etc/kubernetes/authentication/config.yaml
       readOnly: true
       pathType: File
+    - name: pod-security
+      hostPath: /etc/kubernetes/pod-security/config.yaml
+      mountPath: /etc/kubernetes/pod-security/config.yaml
+      readOnly: true
+      pathType: File
+    - name: signing-ca
+      hostPath: /etc/kvorum/pki/signing/ca.crt
+      mountPath: /etc/kvorum/pki/signing/ca.crt
+      readOnly: true
+      pathType: File
 controllerManager:
   extraArgs:
     - name: flex-volume-plugin-dir
       value: /var/lib/kubelet/volumeplugins
+    - name: profiling
+      value: "false"
+    - name: client-ca-file
+      value: /etc/kvorum/pki/signing/ca.crt
+    - name: cluster-signing-cert-file
+      value: /etc/kvorum/pki/signing/ca.crt
+  extraVolumes:
+    - name: signing-ca
+      hostPath: /etc/kvorum/pki/signing/ca.crt
+      mountPath: /etc/kvorum/pki/signing/ca.crt
+      readOnly: true
+      pathType: File
+scheduler:
+  extraArgs:
+    - name: profiling
+      value: "false"
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
