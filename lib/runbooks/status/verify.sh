@@ -44,7 +44,7 @@ is_on_verified_host() {
   done
   return 1
 }
-# is_verified_finding INDEX: whether this is the finding that the repair should have ended.
+# is_verified_finding INDEX: whether this is the finding that was to be repaired.
 is_verified_finding() {
   [[ ${finding_ids[$1]} = "$verified_id" && ${verified_subject:-${finding_subjects[$1]}} = "${finding_subjects[$1]}" ]] &&
     { [[ -z $verified_hosts || -z ${finding_places[$1]} ]] || is_on_verified_host "$1"; }
