@@ -79,9 +79,9 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     'is updated under its app with a restart of only the API servers, and none when all is delivered again',
     async () => {
       const state = async () => [...(await lab.execOn(NODES, PROCESSES)), readFileSync(journey.kubeconfig, 'utf8')];
-      // The controller manager restarts with its API server.
+      // The controller manager restarts with its API server, and a scheduler exits if it loses its lease meanwhile.
       const withoutApiServers = (found: readonly string[]) =>
-        found.map((text) => text.replaceAll(/^\d+ kube-(?:apiserver|controller)\n?/gm, '').trim());
+        found.map((text) => text.replaceAll(/^\d+ kube-(?:apiserver|controller|scheduler)\n?/gm, '').trim());
       const released = await state();
       await journey.useLibrary();
       await keepingTheShopOpen(async () => {
