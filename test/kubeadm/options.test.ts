@@ -145,7 +145,7 @@ describe('the audit log', () => {
     expect(errorOf(() => cluster({ extraArgs: { apiServer: { 'audit-log-maxage': '180' } } })).message).toContain(
       'set auditLog',
     );
-    expect(codesOf(() => lab(ClusterApp.forTesting(), kubeadm({ auditLog })))).toEqual(['KV6629']);
+    expect(codesOf(() => lab(ClusterApp.forTesting(), kubeadm({ auditLog }), { audit: false }))).toEqual(['KV6629']);
   });
 
   it('needs its own disk if it is large', () => {
