@@ -48,10 +48,15 @@ pull_images() {
 
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
+  local pulling=''
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
-  if $pulls_images; then is_quiet=true in_parallel pull_images "${@:2}" & fi
+  if $pulls_images; then
+    is_quiet=true in_parallel pull_images "${@:2}" &
+    pulling=$!
+  fi
   run_step init 'created the cluster' "$1"
-  wait
+  # Without an argument, this would also wait for the connections that hold the masters' locks.
+  [ -z "$pulling" ] || wait "$pulling" || true
   control=$1
   [ "$phase" != none ] || apply_network
 }

@@ -370,8 +370,8 @@ keep_apply_lock() {
   }
 }
 
-# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, until this script and its last
-# command have ended. Sets `locked` to the masters that have answered. Under `kvorum apply`, that has the locks already.
+# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, for as long as this script or one of
+# its commands runs. Sets `locked` to the masters that have answered. `kvorum apply` takes the locks itself.
 lock_like_apply() {
   local at pipes connection answer pid machine
   locked=$*

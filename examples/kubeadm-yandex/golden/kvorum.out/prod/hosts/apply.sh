@@ -396,8 +396,8 @@ keep_apply_lock() {
   }
 }
 
-# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, until this script and its last
-# command have ended. Sets `locked` to the masters that have answered. Under `kvorum apply`, that has the locks already.
+# lock_like_apply ADDRESS...: keeps other runs of apply.sh and `kvorum apply` away, from any machine, for as long as this script or one of
+# its commands runs. Sets `locked` to the masters that have answered. `kvorum apply` takes the locks itself.
 lock_like_apply() {
   local at pipes connection answer pid machine
   locked=$*
@@ -2055,10 +2055,15 @@ pull_images() {
 
 # create_cluster FIRST_MASTER OTHER_HOST...
 create_cluster() {
+  local pulling=''
   $has_installer || run_step pause 'waits for its turn' "${@:2}"
-  if $pulls_images; then is_quiet=true in_parallel pull_images "${@:2}" & fi
+  if $pulls_images; then
+    is_quiet=true in_parallel pull_images "${@:2}" &
+    pulling=$!
+  fi
   run_step init 'created the cluster' "$1"
-  wait
+  # Without an argument, this would also wait for the connections that hold the masters' locks.
+  [ -z "$pulling" ] || wait "$pulling" || true
   control=$1
   [ "$phase" != none ] || apply_network
 }
