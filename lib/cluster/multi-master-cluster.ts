@@ -74,7 +74,7 @@ export class MultiMasterCluster extends Chart {
   public readonly distribution: IDistribution;
   /** The infrastructure; undefined if none was set. */
   public readonly infrastructure: IInfrastructure | undefined;
-  /** The audit policy, as in the props; undefined if none was set. */
+  /** The audit policy: the program's, or the distribution's default. Undefined if the cluster has none. */
   public readonly audit: AuditPolicy | undefined;
   /** Hosts of the cluster, masters first. Empty if a cloud names its machines itself. */
   public readonly hosts: HostPlan;
@@ -98,7 +98,6 @@ export class MultiMasterCluster extends Chart {
     const { infrastructure, endpoint } = given;
     const options = optionsOf(given);
     this.infrastructure = infrastructure;
-    this.audit = options.audit;
     const wantsRunbooks = given.runbooks !== false;
     this.context = new OwnedContext(this, given.replicas, wantsRunbooks);
     const taken: object[] = [];
@@ -124,6 +123,7 @@ export class MultiMasterCluster extends Chart {
       );
       this.hosts = this.hostsOf(cluster.hosts);
       this.endpoint = cluster.endpoint;
+      this.audit = options.audit ?? cluster.distribution._audit;
       this.configured = cluster.machines;
       const { defaultChild } = cluster.distribution;
       if (defaultChild !== undefined) this.node.defaultChild = defaultChild;

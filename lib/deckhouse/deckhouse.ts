@@ -141,7 +141,8 @@ export class Deckhouse implements IDistribution {
     const backup = input.etcd?.backup;
     if (backup?.offCluster !== undefined) loadBackup().addOffClusterBackup(context.chart, backup.offCluster, backup);
     const steps = withMachineStep(installSteps(context, this.bound, input.hosts), context, this.bound.dhctl);
-    return { defaultChild: this.bound.masterNodeGroup, steps };
+    const { masterNodeGroup, controlPlaneManager } = this.bound;
+    return { defaultChild: masterNodeGroup, steps, _audit: controlPlaneManager.auditPolicy?.policy };
   }
 
   /** The runbooks of a cluster whose hosts the program defines, or whose machines dhctl creates. */

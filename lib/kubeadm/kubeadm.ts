@@ -132,6 +132,7 @@ export class Kubeadm implements IDistribution {
       ca,
       steps: joinSteps(context, plan, addMarkNodes(context, plan)),
       isRunning: this.props.phase === 'steady',
+      _audit: wanted.input.audit,
       _metricsPorts: metricsPorts(plan),
       _flannel: this.props.network._isFlannel ? (this.props.network.text ?? this.props.network.path) : undefined,
       _podTransport: calicoSettings(this.props.network)?.transport,

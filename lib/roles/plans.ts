@@ -1,5 +1,6 @@
 import type { IConstruct } from 'constructs';
 
+import type { AuditPolicy } from '../audit/policy';
 import type { SecretValue } from '../core/secrets/secret-value';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
@@ -220,6 +221,12 @@ export interface DistributionPlan {
    * @default - unknown, or the masters have no etcd
    */
   readonly etcdQuota?: number;
+  /**
+   * The audit policy of the API servers, which may be the distribution's default.
+   *
+   * @internal
+   */
+  readonly _audit?: AuditPolicy | undefined;
   /**
    * Set if the Pod network is known to need more than a cloud's default rules.
    *

@@ -310,3 +310,9 @@ describe('an adopted cluster', () => {
     expect(withDefaultsOfPods(record, [pod('etcd')])).toBeUndefined();
   });
 });
+
+test('a program can test the default audit policy', () => {
+  const request = { verb: 'create', resource: 'secrets', namespace: 'shop' };
+  expect(cluster(ClusterApp.forTesting()).audit?.evaluate(request).level).toBe('Metadata');
+  expect(cluster(ClusterApp.forTesting(), {}, { audit: false }).audit).toBeUndefined();
+});
