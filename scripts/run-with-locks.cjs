@@ -65,7 +65,8 @@ function update(program, locks) {
     const options = ['--lock', lock, '--output', output];
     const [json, plan] = [['plan', '--json'], ['plan']].map((args) => kvorum(...args, ...options));
     // The tests say which runbooks an update may need.
-    const accept = kvorum('accept', ...(plan.code === 3 ? ['--by-hand', 'there is no cluster'] : []), ...options);
+    const byHand = ['--by-hand', 'there is no cluster', '--only', 'reconfigure-control-plane'];
+    const accept = kvorum('accept', ...(plan.code === 3 ? byHand : []), ...options);
     return { lock, json, plan, accept, accepted: readText(lock) };
   });
   return { ...result, digest, updates };

@@ -101,6 +101,9 @@ function uncomparedValues({ route, fields }: ClusterRecord): object {
   return { ...(route && { route }), fields: Object.fromEntries(obstacles) };
 }
 
+/** Only these new defaults may need a runbook: they give way to any other. */
+const POSTPONED_DEFAULTS = ['audit', 'certificateRenewal', 'drainWatches', 'signingCa'];
+
 /** Checks what must hold for a program whatever its stored plan is. */
 export function expectAcceptedUpdate(release: string, program: string, { digest, updates }: Result): void {
   const locks = textsBelow(releasedPath(release, 'locks', program));
@@ -121,9 +124,8 @@ export function expectAcceptedUpdate(release: string, program: string, { digest,
     const isAttributed = digest !== undefined && !(hasValues && before.some(({ program }) => program === undefined));
     if (isAttributed && !isEdited) expect(rows.filter(({ madeBy }) => madeBy === undefined)).toEqual([]);
     if (!isAttributed && rows.length > 0) expect(plan.out).toContain('may come from the update');
-    // Only a new recommended audit policy may need a runbook: it gives way to any other.
     const waiting = rows.filter(({ effect }) => effect === 'needs a runbook');
-    expect(waiting.filter(({ property }) => property !== 'audit')).toEqual([]);
+    expect(waiting.filter(({ property }) => !POSTPONED_DEFAULTS.includes(property))).toEqual([]);
     expect(plan).toMatchObject({ code: waiting.length > 0 ? 3 : rows.length > 0 ? 2 : 0, err: '' });
     expect(accept).toMatchObject({ code: 0, err: '' });
     expect(recordsIn(accepted)).toMatchObject(before.map(uncomparedValues));

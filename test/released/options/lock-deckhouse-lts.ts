@@ -1,5 +1,5 @@
 // An old Deckhouse release with its own registry, and a cluster with an arbiter on the LTS channel.
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease, NodeGroup, NodeGroupConfiguration } from 'kvorum/deckhouse';
 
 const ca = `-----BEGIN CERTIFICATE-----
@@ -67,4 +67,5 @@ new NodeGroupConfiguration(lts, 'mirror', {
   metadata: { name: 'mirror.sh' },
   spec: { weight: 31, bundles: ['*'], nodeGroups: ['mirrored'], content: 'touch /etc/containerd/conf.d/mirror.toml\n' },
 });
+Findings.of(app).acknowledge('KV3742', 'these options need no worker');
 app.synth();

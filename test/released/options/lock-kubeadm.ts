@@ -40,6 +40,7 @@ new MultiMasterCluster(app, 'stacked', {
   audit: AuditPolicy.recommended(),
   distribution: new Kubeadm({
     ...common,
+    exposeMetrics: true,
     secrets: ClusterSecrets.fromDirectory('secrets/stacked'),
     serviceSubnet: '10.100.0.0/16',
     dnsDomain: 'prod.local',

@@ -37,6 +37,7 @@ new MultiMasterCluster(app, 'prod', {
     masters: { cores: 4, memory: 8 },
     quotas: { ssd: 250 }, // a new cloud has 200 GB: have it raised first
     apiClients: ['10.0.0.0/8'],
+    sshClients: ['10.0.0.0/8'],
     parts: [new TimeSync({ servers: ['ntp.example.org'] })],
     backend: (stack) => {
       new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });

@@ -41,9 +41,11 @@ export function program(app: ClusterApp): MultiMasterCluster {
       os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
       imageId: 'fd8k5kam36qhmnojj8je',
       network: { cidr: '10.10.0.0/16' },
+      zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'],
       masters: { cores: 4, memory: 8 },
       workers: { count: 3, cores: 4, memory: 16 },
       apiClients: ['0.0.0.0/0'],
+      sshClients: ['10.0.0.0/8'],
       publicApi: true,
       parts: [
         new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
@@ -68,5 +70,6 @@ if (require.main === module) {
   const app = new ClusterApp();
   program(app);
   Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
+  Findings.of(app).acknowledge('KV7115', 'the machines exist');
   app.synth();
 }

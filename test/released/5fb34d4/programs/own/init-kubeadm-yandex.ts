@@ -52,10 +52,12 @@ export function cluster(app: ClusterApp): MultiMasterCluster {
       os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
       imageId: 'fd80example0image000',
       network: { cidr: '10.0.0.0/16' },
+      zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'],
       masters: { cores: 4, memory: 8 },
       workers: { count: 3, cores: 4, memory: 16 },
       // Who may reach the API.
       apiClients: ['10.0.0.0/16'],
+      sshClients: ['10.0.0.0/8'],
       parts: [
         new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
         new TimeSync({ servers: ['ntp.example.com'] }),
@@ -77,4 +79,5 @@ export function cluster(app: ClusterApp): MultiMasterCluster {
 const app = new ClusterApp();
 cluster(app);
 Findings.of(app).acknowledge('KV7124', 'kvorum apply erases the configs after each join');
+Findings.of(app).acknowledge('KV7115', 'the machines exist');
 app.synth();
