@@ -32,7 +32,7 @@ it.each([
   (_, infrastructure) => {
     const steps = stepsOn(infrastructure());
     const lastStack = steps.findLastIndex(({ delivers }) => delivers === 'stack');
-    expect(steps.slice(lastStack + 1).map(({ id }) => id)).toEqual(['create', 'join', 'erase-configs']);
+    expect(steps.slice(lastStack + 1).map(({ id }) => id)).toEqual(['create', 'join', 'apply', 'erase-configs']);
     expect(waiting(steps)).toEqual([]);
   },
 );

@@ -25,20 +25,20 @@ function imported(files: Files, ...args: readonly string[]) {
 describe.each([
   ...Object.entries(STATIC_SETS).map(([name, files]) => [name, files, MASTERS] as const),
   ...Object.entries(CLOUD_SETS).map(([name, files]) => [name, files, []] as const),
-])('the getting-started files for %s', (_, files, masters) => {
+])('the getting-started files for %s', (name, files, masters) => {
   it('have no errors, and no advice for programs', () => {
     const found = findings(files);
     expect(found.filter(({ level }) => level === 'error')).toEqual([]);
     expect(JSON.stringify(found)).not.toMatch(/SecretValue|new [A-Z]|\.of\(/);
   });
 
-  it('become a whole cluster, without an acknowledged error', () => {
+  it('become a whole cluster, and only a zone that is full needs an acknowledgement', () => {
     const { out, project, program } = imported(files, '--json', ...masters);
     const { obstacle, outcomes } = JSON.parse(out);
     expect(obstacle).toBeUndefined();
     expect(Object.keys(project)).toContain('kvorum.lock.json');
     expect(outcomes.filter(({ result }: any) => result === 'left out')).toEqual([]);
-    expect(program).not.toContain('acknowledge');
+    expect(program.match(/acknowledge\W+\w+/g)).toEqual(name === 'Yandex' ? ["acknowledge('KV3633"] : null);
   });
 });
 
