@@ -33,3 +33,8 @@ export const FIELD_EFFECTS: Readonly<Record<FieldChange, FieldEffect>> = {
 export function compareClusters(before: ClusterRecord, after: ClusterRecord): readonly Row[] {
   return compareRecords({ before, after, platforms: PLATFORMS, fieldEffects: FIELD_EFFECTS });
 }
+
+/** Whether a row may be a new default of the library, on any platform. */
+export function mayBeNewDefault(row: Row): boolean {
+  return PLATFORMS.some((platform) => platform.mayBeNewDefault?.(row));
+}

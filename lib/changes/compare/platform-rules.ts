@@ -19,6 +19,8 @@ export interface PlatformRules {
   readonly sharedHolds?: Readonly<Record<string, readonly string[]>>;
   /** The runbooks whose rows are independent changes, so that an operator can make and record one of them alone. */
   readonly separateRows?: readonly string[];
+  /** Whether a row may be a new default of the library, which gives way to other changes. */
+  readonly mayBeNewDefault?: (row: DraftRow) => boolean;
   /** The order in which kinds are applied when masters are added. It is reversed otherwise. */
   readonly applyOrder?: readonly string[];
   /** Lists the host changes that need a runbook or a review. */

@@ -8,7 +8,7 @@ import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { digestOf } from '../../core/digest';
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { reviseDefaultRows } from './default-rows';
+import { mayBeNewDefault, reviseDefaultRows } from './default-rows';
 import { machineConfigEffect } from './machine-config-effects';
 import { reviseManualRows } from './manual-settings';
 import { hostsInOtherZones } from './moved-hosts';
@@ -46,6 +46,7 @@ export const KUBEADM_RULES = {
   canSkipWorkers: ({ platform }, rows) => platform === 'kubeadm' && !rows.some(needsEveryNode),
   interruptions: ({ platform }) => (platform === 'kubeadm' ? INTERRUPTIONS : undefined),
   separateRows: ['reconfigure-control-plane'],
+  mayBeNewDefault,
   diffHosts,
   labelsZone,
   reviseFields: (rows, records) =>

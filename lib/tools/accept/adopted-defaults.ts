@@ -6,7 +6,7 @@ import { withUnknown } from '../../changes/lock/unknown-parts';
 import { stringAt } from '../../core/schema/fields-at';
 import { JOB_NAMESPACE } from '../../etcd/jobs/job-namespace';
 import { SIGNING_CA_FIELD } from '../../kubeadm/changes/describe-cluster';
-import { withDefaultsOfPods } from '../../kubeadm/changes/running-defaults';
+import { hasUnreadDefaults, withDefaultsOfPods } from '../../kubeadm/changes/running-defaults';
 import type { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
 
@@ -44,6 +44,11 @@ export function withRunningDefaults(
   if (names.length > 0)
     out.write(`${name} runs without these settings, and the lock records that: ${names.sort().join(', ')}.\n`);
   return withRunningJobs(read, kubectl);
+}
+
+/** Like `withRunningDefaults`, but asks the cluster only if an earlier adoption could not. */
+export function withDefaultsRead(name: string, record: ClusterRecord, kubectl: Kubectl, out: TextSink): ClusterRecord {
+  return hasUnreadDefaults(record) ? withRunningDefaults(name, record, kubectl, out) : record;
 }
 
 /** An etcd job that runs in another namespace stays there, next to its Secrets. */

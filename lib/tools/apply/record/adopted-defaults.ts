@@ -1,5 +1,4 @@
-import { hasUnreadDefaults } from '../../../kubeadm/changes/running-defaults';
-import { withRunningDefaults } from '../../accept/adopted-defaults';
+import { withDefaultsRead } from '../../accept/adopted-defaults';
 import type { ApplyRun } from '../apply-run';
 import { reviseRecord } from './record-changes';
 
@@ -10,8 +9,8 @@ import { reviseRecord } from './record-changes';
  */
 export function readAdoptedDefaults(run: ApplyRun): boolean {
   const { name, deployed } = run.cluster;
-  if (deployed === undefined || !hasUnreadDefaults(deployed)) return false;
-  const read = withRunningDefaults(name, deployed, run.kubectl, run.log);
+  if (deployed === undefined) return false;
+  const read = withDefaultsRead(name, deployed, run.kubectl, run.log);
   if (read === deployed) return false;
   const { fields, unknown, namespaces } = read;
   reviseRecord(run, (record) => ({ ...record, fields, unknown, namespaces }));

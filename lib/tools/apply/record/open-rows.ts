@@ -3,7 +3,7 @@ import { kindOf, splitFieldKey } from '../../../changes/lock/object-keys';
 import { uncomparedKeys } from '../../../changes/rows/object-settings';
 import type { Row } from '../../../changes/target';
 import { rowId } from '../../../changes/target';
-import { mayBeNewDefault } from '../../../kubeadm/changes/default-rows';
+import { mayBeNewDefault } from '../../../plan/compare-clusters';
 import { formatFact } from '../../accept/adopted-record';
 import type { ApplyRun } from '../apply-run';
 import type { ClusterOutput } from '../cluster-output';

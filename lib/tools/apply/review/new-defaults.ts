@@ -1,5 +1,5 @@
 import { POSTPONE_DEFAULTS } from '../../../changes/postponed-defaults';
-import { mayBeNewDefault } from '../../../kubeadm/changes/default-rows';
+import { mayBeNewDefault } from '../../../plan/compare-clusters';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import type { PlatformChecks } from './platform-review';
