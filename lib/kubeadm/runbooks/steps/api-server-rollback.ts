@@ -1,8 +1,8 @@
 import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookCluster } from '../../../runbooks/cluster';
 import type { Step } from '../../../runbooks/step';
 import { restartFunctions, SET_MANIFEST } from '../../../runbooks/steps/static-pods';
 import { text } from '../../../runbooks/text';
-import type { KubeadmRunbookCluster } from '../cluster';
 import source from './api-server-rollback.sh';
 import type { NewFile } from './new-files';
 import { WAITING_FILES, waitingPath } from './new-files';
@@ -49,7 +49,7 @@ export const ROLLBACK_CHECKS = {
 };
 
 /** Brings back an API server whose master has rebooted in the middle of a change. */
-export function rollBackInterrupted({ masterNames, places }: KubeadmRunbookCluster): Step {
+export function rollBackInterrupted({ masterNames, places }: RunbookCluster): Step {
   return {
     ...BASH.step('roll_back_interrupted', {
       ...WITH_FUNCTIONS,

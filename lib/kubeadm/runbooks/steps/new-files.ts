@@ -1,10 +1,10 @@
 import { basename } from 'node:path/posix';
 
 import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookCluster } from '../../../runbooks/cluster';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { text } from '../../../runbooks/text';
-import type { KubeadmRunbookCluster } from '../cluster';
 import bash from './new-files.sh';
 
 const BASH = new BashFile(bash);
@@ -28,7 +28,7 @@ export function waitingPath({ source }: Pick<NewFile, 'source'>): string {
 
 /** The parts of a procedure that copy new files to `WAITING_FILES`. */
 export function copyNewFiles(
-  { masterNames }: KubeadmRunbookCluster,
+  { masterNames }: RunbookCluster,
   files: readonly NewFile[],
 ): Required<Pick<Procedure, 'options' | 'opening' | 'steps'>> {
   const numbered = files.map((file, i) => ({ ...file, number: i + 1, variable: `file_${i + 1}` }));
