@@ -85,7 +85,9 @@ test.each([
   [undefined, []],
 ])('with exposeMetrics: %s, Yandex Cloud opens the ports %j of the masters to the workers', (exposeMetrics, ports) => {
   const app = ClusterApp.forTesting();
-  const cluster = lab(app, kubeadm({ exposeMetrics, phase: 'steady' }), { infrastructure: new YandexCloud({ ...PROPS, backend }) });
+  const cluster = lab(app, kubeadm({ exposeMetrics, phase: 'steady' }), {
+    infrastructure: new YandexCloud({ ...PROPS, backend }),
+  });
   Findings.of(cluster).acknowledge('KV7124', 'the configs are erased');
   const rules = [...stacksIn(app).values()]
     .flatMap(({ resource }) => Object.entries(resource.yandex_vpc_security_group_rule ?? {}))

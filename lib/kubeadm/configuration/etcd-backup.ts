@@ -47,7 +47,7 @@ function etcdOfBackup(
   const tag = external?.compare(kubernetesVersion.etcd) ? newestImageTag(external) : undefined;
   return tag === undefined
     ? { version: kubernetesVersion.etcd, image }
-    : { version: EtcdVersion.of(tag), image: image.replace(/[^:]+$/, tag) };
+    : { version: EtcdVersion.of(tag), image: `${image.slice(0, image.lastIndexOf(':'))}:${tag}` };
 }
 
 /** The images of `etcd.backup`, except the tool image. */

@@ -20,7 +20,7 @@ import { usesInstaller } from '../props/installed-hosts';
 import { FORGET_POD_SUBNET } from '../runbooks/steps/pod-subnet';
 import {
   PRINT_JOIN_FAILURE,
-  PRINT_KUBELET_ERROR,
+  DEFINE_KUBELET_ERROR,
   printDiscovery,
   START_JOIN,
   STOP_JOINING,
@@ -69,7 +69,7 @@ export function renderApplyScript(
       start_join: indent(START_JOIN),
       set_data_aside: indent(SET_KEPT_DATA_ASIDE),
       print_join_failure: indent(indent(PRINT_JOIN_FAILURE)),
-      print_kubelet_error: indent(indent(PRINT_KUBELET_ERROR)),
+      print_kubelet_error: indent(DEFINE_KUBELET_ERROR),
       print_discovery: indent(printDiscovery(CERTIFICATES, '"--ttl=$1m" --description=apply.sh')),
     }),
     ...[create, withValues(batches, { list_budgets: LIST_BUDGETS }), lockOut, update, runbookSteps],

@@ -14,9 +14,7 @@ join_cluster() {
     local units
     # @print_join_failure@
   }
-  print_error() {
-    # @print_kubelet_error@
-  }
+  # @print_kubelet_error@
   # @start_join@
   while [ ! -e /var/lib/kvorum/member ]; do
     if ((SECONDS >= next_look)); then
@@ -29,7 +27,7 @@ join_cluster() {
     fi
     # Every kubelet logs errors in its first seconds.
     if ((SECONDS >= next_error)); then
-      error=$(print_error || true) next_error=$((SECONDS + 30))
+      error=$(print_kubelet_error || true) next_error=$((SECONDS + 30))
       if [[ -n $error && ${error//[0-9]/} != "$shown_error" ]]; then echo "it is still joining; $error" && shown_error=${error//[0-9]/}; fi
     fi
     # With a long --wait, kubeadm may not fail for an hour.

@@ -54,9 +54,13 @@ describe.each([33, 34, 35, 36, 37] as const)('kubeadm 1.%d', (minor) => {
       const env = { ...process.env, KUBEADM_INIT_DRYRUN_DIR: output };
       await must('mkdir', [output]);
       for (const phase of ['control-plane all', 'etcd local']) {
-        await must(judge(kubeadm), ['init', 'phase', ...phase.split(' '), '--dry-run', writeConfiguration(minor, { directory: folder() })], {
-          env,
-        });
+        await must(
+          judge(kubeadm),
+          ['init', 'phase', ...phase.split(' '), '--dry-run', writeConfiguration(minor, { directory: folder() })],
+          {
+            env,
+          },
+        );
       }
       const containerOf = (name: string) => load(readFileSync(join(output, `${name}.yaml`), 'utf8')).spec.containers[0];
       for (const container of ['kube-controller-manager', 'kube-scheduler'].map(containerOf)) {

@@ -9,8 +9,7 @@ import { onlySteps } from './only-steps';
 import { KUBECTL, StatusHosts } from './status/status-hosts';
 
 const SHAPE = kubeadmShape(3, { joins: 'boot', hostUpdates: { method: 'image' } });
-const onDisk = (script: string): string =>
-  script.replace(/\/etc\/(?:zincati|machine-id)|\/run\/ostree/g, '${DISK-}$&');
+const onDisk = (script: string): string => script.replace(/\/etc\/(?:zincati|machine-id)|\/run\/ostree/g, '${DISK-}$&');
 const UPDATE = onDisk(onlySteps(planOf(Operation.updateHosts(), SHAPE).script(), /^reboots$/));
 const SYSTEMCTL = `'is-active --quiet locksmithd.service' | 'is-active --quiet zincati.service') [ ! -e "$DISK/stopped-$3" ] ;;
 'stop zincati.service') touch "$DISK/stopped-$2" ;;

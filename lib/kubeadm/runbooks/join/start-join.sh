@@ -3,13 +3,10 @@
 # Runs on a master, and prints a kubeconfig with a new bootstrap token. Discovery by token alone fails in clusters that reject
 # anonymous requests. It first restores the rights of new kubelets, as an upgrade of kubeadm does: without them a join waits for minutes.
 print_discovery() {
-  print_binding() {
-    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
-      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
-  }
-  {
-    # @bindings@
-  } | kubectl auth reconcile -f - > /dev/null
+  printf '%s\n' @bindings@ | while read -r _ name role group; do
+    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$name'}" \
+      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$role'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$group'}]"
+  done | kubectl auth reconcile -f - > /dev/null
   token=$(kubeadm token create @token_options@)
   server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
   ca=$(base64 -w 0 @pki@/ca.crt)

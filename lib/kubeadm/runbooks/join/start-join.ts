@@ -11,7 +11,7 @@ const BASH = new BashSource(source);
  * @param tokenOptions Shell words for `kubeadm token create`.
  */
 export function printDiscovery(pki: string, tokenOptions: string): string {
-  const bindings = NODE_BINDINGS.map((words) => `  print_binding ${words}`).join('\n');
+  const bindings = NODE_BINDINGS.map((words) => `'${words}'`).join(' ');
   return BASH.body('print_discovery', { pki, bindings, token_options: tokenOptions });
 }
 
@@ -26,6 +26,9 @@ export const PRINT_JOIN_FAILURE = BASH.body('print_join_failure');
 
 /** Lines for a joining host that print the kubelet's last error, if it has logged one in the last two minutes. */
 export const PRINT_KUBELET_ERROR = BASH.body('print_kubelet_error');
+
+/** The same lines, as the function `print_kubelet_error`. */
+export const DEFINE_KUBELET_ERROR = BASH.definition('print_kubelet_error');
 
 const MASTER_PORTS = [6443, 10257, 10259, 2379, 2380];
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];

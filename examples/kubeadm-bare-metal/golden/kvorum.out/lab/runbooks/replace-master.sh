@@ -56,7 +56,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=e390a867b8b4c6cd
+plan=de63f8ad36a75dfb
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (
@@ -1395,15 +1395,10 @@ HOST
 do_start_join() {
 about "$1"
 discovery=$(on serving << 'HOST'
-print_binding() {
-  printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
-    "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
-}
-{
-  print_binding bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token
-  print_binding approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token
-  print_binding rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes
-} | kubectl auth reconcile -f - > /dev/null
+printf '%s\n' 'bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token' 'approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token' 'rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes' | while read -r _ name role group; do
+  printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$name'}" \
+    "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$role'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$group'}]"
+done | kubectl auth reconcile -f - > /dev/null
 token=$(kubeadm token create --ttl=1h)
 server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
 ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)

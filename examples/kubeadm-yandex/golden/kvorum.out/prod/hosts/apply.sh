@@ -1800,7 +1800,9 @@ join_cluster() {
       !/^To see the stack trace|^$/ { sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, ""); line[++count] = $0 }
       END { if (!end) end = count; for (i = end > 8 ? end - 7 : 1; i <= end; i++) print "  " line[i] }'
   }
-  print_error() {
+  # Runs on the new host, and prints the kubelet's last error. kubeadm only says that the kubelet has not answered, and only after minutes.
+  # Without a certificate all requests fail, so an error about that comes first.
+  print_kubelet_error() {
     journalctl --unit=kubelet --since=-2min --output=cat | awk '
       /^E[0-9]+ / { sub(/^[^]]*\] /, ""); last = $0; if (/certificate signing request|signed certificate/) request = $0 }
       END { if (last) print "the last error of the kubelet: " (request ? request : last) }'
@@ -1827,7 +1829,7 @@ join_cluster() {
     fi
     # Every kubelet logs errors in its first seconds.
     if ((SECONDS >= next_error)); then
-      error=$(print_error || true) next_error=$((SECONDS + 30))
+      error=$(print_kubelet_error || true) next_error=$((SECONDS + 30))
       if [[ -n $error && ${error//[0-9]/} != "$shown_error" ]]; then echo "it is still joining; $error" && shown_error=${error//[0-9]/}; fi
     fi
     # With a long --wait, kubeadm may not fail for an hour.
@@ -1863,15 +1865,10 @@ join() {
 # create_discovery MINUTES: runs on a master. The token expires even if this script is killed.
 create_discovery() {
   export KUBECONFIG=/etc/kubernetes/admin.conf
-  print_binding() {
-    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$2'}" \
-      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$3'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$4'}]"
-  }
-  {
-    print_binding bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token
-    print_binding approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token
-    print_binding rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes
-  } | kubectl auth reconcile -f - > /dev/null
+  printf '%s\n' 'bootstrap kubeadm:kubelet-bootstrap system:node-bootstrapper system:bootstrappers:kubeadm:default-node-token' 'approval kubeadm:node-autoapprove-bootstrap system:certificates.k8s.io:certificatesigningrequests:nodeclient system:bootstrappers:kubeadm:default-node-token' 'rotation kubeadm:node-autoapprove-certificate-rotation system:certificates.k8s.io:certificatesigningrequests:selfnodeclient system:nodes' | while read -r _ name role group; do
+    printf '%s\n' --- 'apiVersion: rbac.authorization.k8s.io/v1' 'kind: ClusterRoleBinding' "metadata: {name: '$name'}" \
+      "roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '$role'}" "subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '$group'}]"
+  done | kubectl auth reconcile -f - > /dev/null
   token=$(kubeadm token create "--ttl=$1m" --description=apply.sh)
   server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
   ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
