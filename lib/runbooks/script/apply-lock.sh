@@ -7,7 +7,7 @@ hold_apply_lock() {
   while read -r -t 300 _; do :; done
 }
 
-# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. A script may set
+# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. The caller sets
 # options of ssh in `lock_options`.
 keep_apply_lock() {
   local in_time=()

@@ -7,7 +7,7 @@ silence=''
 
 # lock_masters: a runbook may be waiting for --replace while `kvorum apply` has the locks, and KVORUM_REACH means that there is no SSH.
 lock_masters() {
-  local row id address hosts locked existing=()
+  local row id address hosts locked existing=() lock_options=()
   [[ $mode = apply && -z $replace${KVORUM_RUN_FOLDER-} && ${#reach[@]} = 0 && -n $(command -v "${ssh[0]}") ]] || return 0
   for row in "${stacks[@]}"; do
     read -r id address _ _ hosts <<< "$row"

@@ -85,6 +85,7 @@ export class AppliedCluster {
         os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }),
         imageId: 'fd8',
         network: { cidr: '10.10.0.0/16' },
+        zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
       },
       ...{ apiClients: ['10.0.0.0/8'], parts: [new TimeSync({ servers: ['ntp.example.org'] })] },
       ...{ masters: { cores: 4, memory: 8, ...masters }, ...change },

@@ -109,7 +109,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
       text
         .replaceAll('"prevent_destroy": true', '"prevent_destroy": false')
         .replace('"hostname",', '')
-        .replaceAll('"hostname": "master-1"', '"hostname": "other"'),
+        .replaceAll('"hostname": "prod-master-1"', '"hostname": "other"'),
     );
     expect(await apply('--only', 'master-1')).toMatchObject({
       ...{ code: 1, done: [] },

@@ -356,7 +356,7 @@ hold_apply_lock() {
   while read -r -t 300 _; do :; done
 }
 
-# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. A script may set
+# keep_apply_lock ADDRESS: prints the master's answer, and keeps the connection until its standard input ends. The caller sets
 # options of ssh in `lock_options`.
 keep_apply_lock() {
   local in_time=()
@@ -733,7 +733,7 @@ silence=''
 
 # lock_masters: a runbook may be waiting for --replace while `kvorum apply` has the locks, and KVORUM_REACH means that there is no SSH.
 lock_masters() {
-  local row id address hosts locked existing=()
+  local row id address hosts locked existing=() lock_options=()
   [[ $mode = apply && -z $replace${KVORUM_RUN_FOLDER-} && ${#reach[@]} = 0 && -n $(command -v "${ssh[0]}") ]] || return 0
   for row in "${stacks[@]}"; do
     read -r id address _ _ hosts <<< "$row"
