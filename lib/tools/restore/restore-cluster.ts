@@ -154,7 +154,9 @@ function restoreTask(cluster: ClusterOutput, snapshot: string, { isForeign, roun
 
 /** The step that creates a kubeadm cluster, for the masters alone: the workers keep running. Undefined if there is none. */
 function installTask(cluster: ClusterOutput, flags: readonly string[] = []): Task | undefined {
-  const create = tasksOf(cluster).find(({ creates, isManual }) => creates === true && !isManual);
+  // The other steps read manifests, which a program with errors has not written.
+  const steps = cluster.steps.filter(({ creates }) => creates === true);
+  const create = tasksOf({ ...cluster, steps }).find(({ isManual }) => !isManual);
   if (create === undefined || cluster.wanted.platform !== 'kubeadm') return undefined;
   const forMasters = ({ words }: CommandLine): CommandLine => ({
     words: [...words, ...flags, ...masterNames(cluster.wanted)],
