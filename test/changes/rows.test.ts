@@ -3,7 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { LocalBackend, S3Backend } from 'cdktf';
-import { SecretValue } from 'kvorum';
+import { Findings, SecretValue } from 'kvorum';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { Cni } from 'kvorum/deckhouse';
 import type { YandexCloudProps } from 'kvorum/yandex';
@@ -206,7 +206,10 @@ describe('security group rules', () => {
 
   it('show what they allow when added or removed', () => {
     const [closed, open] = [{ sshClients: [] }, { sshClients: ['192.0.2.0/24'] }].map((change) =>
-      recordOf(inYandex(change)),
+      recordOf((app) => {
+        inYandex(change)(app);
+        if (change.sshClients.length === 0) Findings.of(app).acknowledge('KV7125', 'nothing logs in');
+      }),
     );
     expect(rowsBetween(closed!, open!)).toContain(`+ ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
     expect(rowsBetween(open!, closed!)).toContain(`- ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);

@@ -350,7 +350,7 @@ describe('members', () => {
   it('continue with the host that an earlier run left unfinished', () => {
     differ('w1', HAPROXY);
     expect(apply('steady', ['member', 'member; update unfinished', 'member', 'member']).steps).toBe(
-      'gate m2, install m2, finish m2, install w1, finish w1',
+      'gate m2, install m2, flags m2, finish m2, install w1, finish w1',
     );
   });
 

@@ -62,7 +62,8 @@ export function changeSettings(journey: Journey, step: Step): void {
     const setMaxPods = (count: number) =>
       worker.exec(`sed -i 's/max-pods=[0-9]*/max-pods=${count}/' ${KUBELET_FLAGS} && systemctl restart kubelet`);
     await setMaxPods(71);
-    await firstFinding(/^! worker-0: the kubelet differs from the accepted program in: --max-pods\./);
+    await firstFinding(/^! worker-0: \S+kubeadm-flags\.env differs from what was delivered/);
+    expect((await status()).lines[1]).toContain('the kubelet differs from the accepted program in: --max-pods.');
     await setMaxPods(70);
 
     await editConfigMap('coredns', 's/10.0.0.53/10.0.0.54/');
