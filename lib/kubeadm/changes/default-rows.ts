@@ -3,7 +3,8 @@ import { isUnknown } from '../../changes/lock/unknown-parts';
 import type { DraftRow } from '../../changes/target';
 import { HARDENING_FIELD } from './describe-cluster';
 
-const API_SERVERS = 'restarts the API servers, one at a time';
+/** A controller manager restarts with its API server, and the leading scheduler may lose its lease meanwhile. */
+const API_SERVERS = 'restarts the API servers and their controllers, one master at a time';
 
 /** What a change of each setting with a safe default restarts. */
 const NOTES: Readonly<Record<string, string>> = {
