@@ -136,6 +136,8 @@ export const STATUS: RunbookCatalogue = {
   '%s is not running%s': '%s не работает%s',
   '%s. It fails at every start, so a restart will not help. Restore its files: %s':
     '%s. Он падает при каждом запуске, поэтому перезапуск не поможет. Восстановите его файлы: %s',
+  '%s. Drain the node first if its Pods have CPUs or memory of their own. Move that file away: %s':
+    '%s. Если за подами узла закреплены процессоры или память, сначала освободите его. Уберите этот файл: %s',
   '%s. Start it: %s': '%s. Запустите его: %s',
   'the API server is not ready%s. %s': 'API-сервер не готов%s. %s',
   '%s is not an option, and is ignored. --help names the options':

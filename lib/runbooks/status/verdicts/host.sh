@@ -150,11 +150,15 @@ was_killed() {
   [[ -z ${answers[$host last-error-$1]-}${answers[$host crashes-$1]-} && ${answers[$host quiet-$1]:-360} -lt 360 ]] &&
     found component-restarting "$RANK_COMPONENT_STATE" problem "$host" '%s has stopped without logging an error. Its last log line is %s s old. The kubelet restarts it within five minutes. Then check again: %s' "$1" "${answers[$host quiet-$1]}" "$status_command"
 }
+# The kubelet writes these files itself, so restoring the delivered ones does not help.
+CHECKPOINT_ERROR='checkpoint file [\\"]*(/var/lib/kubelet/(cpu|memory)_manager_state)'
 # Why the kubelet or the container runtime of the host does not run, and what to do.
 describe_stopped_kubelet() {
   local unit=${answers[$host runtime]-kubelet} what
   if [ "$unit" = kubelet ]; then what=$(tell 'the kubelet is not running%s' "$(error_suffix kubelet)"); else what=$(tell '%s is not running%s' "$unit" "$(error_suffix "$unit")"); fi
-  if [ -n "${answers[$host crashes-$unit]-}" ]; then
+  if [[ $unit = kubelet && ${answers[$host last-error-kubelet]-} =~ $CHECKPOINT_ERROR ]]; then
+    tell '%s. Drain the node first if its Pods have CPUs or memory of their own. Move that file away: %s' "$what" "$(at "$host" "mv ${BASH_REMATCH[1]} /root/; systemctl restart kubelet")"
+  elif [ -n "${answers[$host crashes-$unit]-}" ]; then
     tell '%s. It fails at every start, so a restart will not help. Restore its files: %s' "$what" "$(restore_host)"
   elif [ -n "${answers[$host masked-$unit]-}" ]; then
     tell '%s. Start it: %s' "$what" "$(at "$host" "systemctl unmask $unit; systemctl enable --now $unit")"

@@ -26,7 +26,7 @@ const ADD_BRIDGE_ADDRESS = `set -e
   ip address add $FLANNEL_SUBNET dev cni0`;
 
 export function breakNodes(journey: Journey, step: Step): void {
-  const { status, firstFinding, healthy } = onCall(journey);
+  const { status, firstFinding, healthy, repair } = onCall(journey);
   const worker = journey.lab.host('worker-0');
   const ON_WORKER = '--field-selector=spec.nodeName=worker-0';
   const replacePod = () => journey.kubectl(`delete pods -l app=echo ${ON_WORKER}`);
@@ -54,6 +54,11 @@ export function breakNodes(journey: Journey, step: Step): void {
     await journey.reader.type(command);
     await waitForPod();
     expect(await listNetworkPods()).toBe(running);
+  });
+
+  step("moves the kubelet's damaged checkpoint away", async () => {
+    await worker.exec(`echo '{"checksum":1}' > /var/lib/kubelet/cpu_manager_state; systemctl restart kubelet`);
+    await repair(/^! worker-0: the kubelet is not running: .*Move that file away: (ssh .*)/);
   });
 
   step('names the chain whose policy drops Pod traffic', async () => {

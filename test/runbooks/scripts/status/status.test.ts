@@ -542,6 +542,21 @@ describe('for components it reports', () => {
       [['master-2: the kubelet is not running: "empty". It fails at every start', './repair-host.sh --node master-2']],
     ],
     [
+      'to move away a checkpoint that the kubelet cannot use',
+      () => {
+        const error = String.raw`delete the CPU manager checkpoint file \"/var/lib/kubelet/cpu_manager_state\" before restarting`;
+        world.write('10.0.0.2', 'units', units('kubelet', 'activating', 'auto-restart', 7));
+        world.write('10.0.0.2', 'journal-kubelet', `E1222 00:18:11.1 1 run.go:72] "command failed" err="${error}"\n`);
+      },
+      4,
+      [
+        [
+          'master-2: the kubelet is not running',
+          "ssh 10.0.0.2 'mv /var/lib/kubelet/cpu_manager_state /root/; systemctl restart kubelet'",
+        ],
+      ],
+    ],
+    [
       'that the container runtime is stopped, and not the kubelet that needs it',
       () => {
         world.write('10.0.0.2', 'units', units('containerd', 'inactive', 'dead', 0));
