@@ -139,7 +139,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await expectShopOpen(journey);
     await expectVersions(CI_RELEASE, '3.6.5');
     await journey.expectNoAnonymousAccess();
-    for (const etcd of await lab.execOn(MASTERS, 'pgrep -ax etcd')) expect(etcd).toContain('-cluster-state=existing');
+    for (const etcd of await lab.execOn(MASTERS, 'pgrep -oax etcd')) expect(etcd).toContain('-cluster-state=existing');
     expect(inSnapshots('/registry/secrets/default/shop').slice(-2)).toEqual([true, true]);
     expect(inSnapshots(`kube-apiserver:v${CI_RELEASE}`).slice(-2)).toEqual([false, true]);
   });

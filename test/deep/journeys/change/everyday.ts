@@ -8,6 +8,7 @@ import { addAddOn, expectAddOnWorking } from '../../../lab/add-on';
 import type { Step } from '../../../lab/describe-journey';
 import { write } from '../../../lab/files';
 import { expectHardened } from '../../../lab/hardening';
+import { PRINT_ETCD } from '../../../lab/host-state';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
 import { checkTraffic } from '../../../lab/traffic';
@@ -30,7 +31,7 @@ export function makeChanges(journey: Journey, step: Step): void {
   });
 
   step('adds a worker through a jump host, leaves no token, and restarts nothing on the master', async () => {
-    const processes = () => master.exec("pgrep '^(etcd|kube-apiserver|kubelet)$'");
+    const processes = () => master.exec(`pgrep '^(kube-apiserver|kubelet)$'; ${PRINT_ETCD}`);
     const before = await processes();
     await journey.boot('worker-1');
     await lab.addStockHosts({ jump: 5 });

@@ -7,7 +7,7 @@ import { onCall } from '../../../lab/on-call';
 
 /** etcd works for 30 ms of every 480, as on a storage that answers after half a second. */
 const SLOW_DOWN = `systemd-run --quiet --unit=slow-etcd --property='ExecStopPost=/usr/bin/pkill -CONT -x etcd' \\
-  sh -c "while kill -STOP $(pgrep -x etcd); do sleep 0.45; kill -CONT $(pgrep -x etcd); sleep 0.03; done"`;
+  sh -c "while kill -STOP $(pgrep -ox etcd); do sleep 0.45; kill -CONT $(pgrep -ox etcd); sleep 0.03; done"`;
 
 /** Moves the data of etcd to a disk of its own, which then fails. */
 const FAIL_DISK = `mv /var/lib/etcd/member /root/ && mount -t tmpfs -o size=500m,mode=700 disk /var/lib/etcd &&
