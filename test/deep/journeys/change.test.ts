@@ -2,12 +2,13 @@
 import { describeJourney } from '../../lab/describe-journey';
 import { BUSYBOX_IMAGE } from '../../lab/images';
 import { MASTERS, NODES } from '../../lab/journey';
+import { expectSettings } from '../../lab/settings';
 import { deployEcho } from '../../lab/traffic';
 import { createCluster } from './change/creation';
 import { makeChanges } from './change/everyday';
 import { harden } from './change/hardening';
 import { repairHosts } from './change/repairs';
-import { changeSettings, expectSettings } from './change/settings';
+import { changeSettings } from './change/settings';
 
 const FIRST = "{ name: 'master-0', address: '10.0.0.10' },";
 const OTHERS = `

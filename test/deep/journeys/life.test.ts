@@ -14,6 +14,7 @@ import { confirming, MASTERS, NODES, TRUST_NEW_KEY, UPGRADE_LIMIT, VIRTUAL_IP } 
 import { buildLastRelease } from '../../lab/last-release';
 import { underProbe } from '../../lab/probe';
 import { OLD_RELEASE } from '../../lab/releases';
+import { addScraper, expectSettings, SETTINGS } from '../../lab/settings';
 import { deployShop, expectShopOpen, SHOP_PORT } from '../../lab/shop';
 import type { Reaction } from '../../lab/terminal';
 import { tell } from '../../support/stderr';
@@ -52,6 +53,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await journey.waitForDnsPods();
     await journey.expectWorking();
     await expectShopOpen(journey);
+    await expectSettings(journey, MASTERS);
     await journey.expectNoAnonymousAccess();
     expect(await journey.reader.type('npx kvorum apply\ngit diff --exit-code')).toContain('No problems found');
   }
@@ -108,10 +110,10 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     },
   );
 
-  step('is hardened only when its program says so', async () => {
+  step('is hardened only when its program says so, and gets settings for etcd and the add-ons', async () => {
     await journey.kubectl(`${privilegedPod('default')} --dry-run=server`);
     expect(await journey.reader.type('npx kvorum status')).toContain('the cluster is not hardened');
-    for (const choice of ['hardening: true', "clientCa: 'signing'"]) {
+    for (const choice of ['hardening: true', `clientCa: 'signing', ${SETTINGS}`]) {
       journey.addProps(choice);
       await keepingTheShopOpen(() =>
         journey.reacting([confirming('enforce')], () => journey.reader.type('npx kvorum apply\ngit commit -am Choose')),
@@ -123,6 +125,8 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     const files = await lab.execOn(NODES, "sed -n 's/^ *clientCAFile: //p' /var/lib/kubelet/config.yaml");
     expect(files).toEqual(NODES.map(() => SIGNING_CA_FILE));
     expect(await journey.reader.type('npx kvorum status')).not.toContain('not hardened');
+    await addScraper(journey);
+    await expectSettings(journey, MASTERS);
   });
 
   step('reports a disruption budget that no drain can meet, before any change', async () => {
@@ -138,6 +142,7 @@ describeJourney('life', { releases: [OLD_RELEASE, CI_RELEASE], judges: STORE_JUD
     await journey.expectWorking();
     await expectShopOpen(journey);
     await expectVersions(CI_RELEASE, '3.6.5');
+    await expectSettings(journey, MASTERS);
     await journey.expectNoAnonymousAccess();
     for (const etcd of await lab.execOn(MASTERS, 'pgrep -oax etcd')) expect(etcd).toContain('-cluster-state=existing');
     expect(inSnapshots('/registry/secrets/default/shop').slice(-2)).toEqual([true, true]);
