@@ -44,6 +44,7 @@ function onHost(parts: readonly IMachinePart[], lines: string) {
     at('host.sh'),
     `for path in etc home var/lib var/log; do mount --bind ${folder()}/$path /$path; done
     ${installerOf(parts).replace(/\nmain .*\n$/, '\n')}
+    eval "real_$(declare -f install_packages)"
     install_packages() { echo "\${packages[*]}" >> ${at('packages')}; }
     udevadm() { [ "$*" = settle ]; }
     install() { mode=install; read_state; set_up_host; revoke_grants "\${!wanted_groups[@]}"; }
@@ -534,5 +535,46 @@ describeConformance("the installer's warning about what stays", {}, () => {
     expect(onHost(before, first)).toMatchObject({ status: 0, stderr: '' });
     expect(onHost(after, `${MOCKS}; main diff`).stderr).toMatch(new RegExp(`^warning: .* run: ${command}\n$`));
     expect(onHost(after, `${MOCKS}; (main install &> /dev/null); main diff`)).toMatchObject({ status: 0, stderr: '' });
+  });
+});
+
+describeConformance("the installer's packages", { judges: ['apt-ftparchive'] }, () => {
+  beforeEach(() => {
+    shell(String.raw`mkdir -p repo var/lib/{dpkg/{info,updates},apt/lists/partial} var/log/apt cache/archives/partial
+      touch var/lib/dpkg/status
+      build() {
+        mkdir -p -m 755 "$1/DEBIAN"
+        printf 'Package: %s\nVersion: 1\nArchitecture: all\nMaintainer: none\nDescription: none\n%b' "$@" > "$1/DEBIAN/control"
+        dpkg-deb --build "$1" repo
+      }
+      build library ''; build later ''; build program 'Depends: library, later\n'
+      (cd repo && apt-ftparchive packages . > Packages)
+      rm -rf etc/apt/{sources.list.d,apt.conf.d}/*
+      echo "deb [trusted=yes] file:$PWD/repo ./" > etc/apt/sources.list
+      echo "Dir::Cache \"$PWD/cache\"; APT::Sandbox::User root;" > etc/apt/apt.conf`);
+  });
+
+  it.each([
+    ['between two packages', 'ok unpacked', ['later']],
+    ['while one was unpacked', 'reinstreq unpacked', ['later', 'library']],
+    ['while one was half installed', 'reinstreq half-installed', ['later', 'library']],
+  ])('are installed after dpkg was killed %s', (_, state, unpacked) => {
+    const interrupt = `dpkg --unpack ${at('repo')}/{program,library}*.deb > /dev/null
+      sed -i '/^Package: library/,/^$/s/^Status: .*/Status: install ${state}/' /var/lib/dpkg/status`;
+    const outcome = onHost(
+      [],
+      `${interrupt}; mode=install packages=(program); real_install_packages
+      dpkg-query --show --showformat '\${Status}\\n'`,
+    );
+    expect(outcome).toEqual({
+      status: 0,
+      stderr: '',
+      stdout: `installing program${'\ninstall ok installed'.repeat(3)}`,
+    });
+    expect(
+      readFileSync(at('var/log/kvorum-apt.log'), 'utf8')
+        .match(/(?<=^Unpacking )\w+/gm)!
+        .toSorted(),
+    ).toEqual(unpacked);
   });
 });

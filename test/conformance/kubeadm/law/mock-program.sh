@@ -24,7 +24,7 @@ case "${0##*/} $*" in
     if [ -e "running/$unit" ]; then echo ActiveState=active; else echo ActiveState=inactive; fi
     ;;
   'dpkg --print-architecture') echo amd64 ;;
-  'dpkg '*--configure* | 'apt-get '*' update') ;;
+  'dpkg '*--configure* | 'dpkg --audit' | 'apt-get '*' update') ;;
   'dpkg-query '*) grep -qxF "${*: -1}" packages && printf installed ;;
   'apt-get '*' install '*)
     for name; do
