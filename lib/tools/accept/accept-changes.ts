@@ -6,18 +6,18 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { describeChange, describeRunbookConflict, runbooksIn } from '../../changes/change-report';
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { withOrigins } from '../../changes/lock/object-origins';
 import { withUnknown } from '../../changes/lock/unknown-parts';
 import { EMERGENCY_FILE } from '../../core/errors/emergency';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import { hasUnreadDefaults } from '../../kubeadm/changes/running-defaults';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
 import type { TextSink } from '../system/text-sink';
-import { withRunningDefaults, withUnreadDefaults } from './adopted-defaults';
+import { withDefaultsRead, withUnreadDefaults } from './adopted-defaults';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { confirmAssumedZones } from './assumed-zones';
 import { takeNamedChanges } from './by-hand';
@@ -123,10 +123,9 @@ export function acceptChanges(
     if (values.adopt === true) {
       const { formerly } = change;
       const read = adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out);
-      return next._revised(
-        formerly,
-        hasUnreadDefaults(read) ? withRunningDefaults(formerly, read, new Kubectl(context), out) : read,
-      );
+      const known = withDefaultsRead(formerly, read, new Kubectl(context), out);
+      // A revision keeps the former origins, but the cluster has shown where its jobs are.
+      return next.with(formerly, withOrigins(next._revised(formerly, known).cluster(formerly)!, known));
     }
     rejectOutdatedStacks(name, folder);
     const byHand = values['by-hand'];

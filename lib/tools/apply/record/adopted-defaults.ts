@@ -1,6 +1,6 @@
 import { withDefaultsRead } from '../../accept/adopted-defaults';
 import type { ApplyRun } from '../apply-run';
-import { reviseRecord } from './record-changes';
+import { recordOrigins, reviseRecord } from './record-changes';
 
 /**
  * Completes the record of a cluster that was adopted without access to it.
@@ -12,7 +12,8 @@ export function readAdoptedDefaults(run: ApplyRun): boolean {
   if (deployed === undefined) return false;
   const read = withDefaultsRead(name, deployed, run.kubectl, run.log);
   if (read === deployed) return false;
-  const { fields, unknown, namespaces } = read;
-  reviseRecord(run, (record) => ({ ...record, fields, unknown, namespaces }));
+  const { fields, unknown } = read;
+  recordOrigins(run, read);
+  reviseRecord(run, (record) => ({ ...record, fields, unknown }));
   return true;
 }
