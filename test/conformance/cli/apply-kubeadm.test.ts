@@ -15,6 +15,7 @@ type Name = keyof typeof ADDRESSES;
 const MEMBER = ['kubeadm v1.34.3', 'kubelet v1.34.3', 'kubectl works', 'apiserver v1.34.3', 'api ready'];
 const FLAG = { extraArgs: { apiServer: { 'event-ttl': '2h' } } };
 const JOURNAL = 'kvorum.out/toy/apply.journal';
+const WRITE_JOURNAL = 'touch kvorum.out/toy/runbooks/$1.journal';
 const saying = (text: string) => expect.stringContaining(text);
 
 // apply.sh has a mock of its own, and is the only caller that runs in the cluster's folder.
@@ -111,8 +112,9 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       toy.ran().flatMap((line) => /^(?:remove-nodes|reconfigure-control-plane)/.exec(line) ?? []);
     beforeEach(() => {
       const edited = JSON.parse(toy.read(LOCK));
-      delete edited.clusters.toy.fields['kubeadm signingCa'];
+      delete edited.clusters.toy.fields['kubeadm drainWatches'];
       toy.write(LOCK, JSON.stringify(edited));
+      for (const name of ['remove-nodes', 'reconfigure-control-plane']) toy.on(name, WRITE_JOURNAL);
     });
 
     it('waits for another runbook and its host updates, and comes with the next apply', async () => {
@@ -125,7 +127,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     });
 
     it('does not block a manifest while the cluster is too unhealthy for its runbook', async () => {
-      await powerOff('api-server-down');
+      await powerOff('disk-full');
       toy.edit({ toolImage: 'registry.example.org/curl:8.15.0' });
       expect(await apply()).toMatchObject({ out: saying('wait for a later apply') });
       expect(await cluster.admin('get cronjobs --namespace kube-system --output json')).toContain('curl:8.15.0');
@@ -146,6 +148,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     const job = { name: 'etcd-backup', namespace: 'default', labels: { 'app.kubernetes.io/name': 'etcd-backup' } };
     await cluster.admin('delete cronjob etcd-backup --namespace kube-system --ignore-not-found');
     await create('CronJob', job, { schedule: '0 0 * * *', jobTemplate });
+    toy.on('reconfigure-control-plane', WRITE_JOURNAL);
     try {
       expect(await apply('--overwrite-edits')).toMatchObject({ code: 0, out: saying('runs without these settings') });
       const { fields, objects } = JSON.parse(toy.read(LOCK)).clusters.toy;
@@ -234,7 +237,8 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
     it('keeps its row through a new worker, a flag, a file and kubelet settings, and then catches up', async () => {
       await powerOff();
       await powerOn('w3', 'empty');
-      toy.edit({ workers: [1, 2, 3] });
+      // With the masters alone in /etc/hosts, a new worker would change no other.
+      toy.edit({ workers: [1, 2, 3], hostsFile: 'all' });
       const skipping = { code: 2, installed: ['m0', 'w2', 'w3'], open: [saying('w1')] };
       const added = await apply();
       expect(added).toMatchObject(skipping);
@@ -243,7 +247,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       expect(added.out).not.toMatch(/has settled|kvorum accept/);
       await powerOn('w3');
       toy.edit({ ...FLAG, motd: 'hello', kubelet: { maxPods: 50 } });
-      toy.on('reconfigure-control-plane', 'touch kvorum.out/toy/runbooks/$1.journal');
+      toy.on('reconfigure-control-plane', WRITE_JOURNAL);
       expect(await apply()).toMatchObject(skipping);
       expect(toy.ran()).toContain('reconfigure-control-plane');
       await expectCatchUp();
@@ -293,7 +297,7 @@ describeConformance('apply on a kubeadm cluster', { judges: [...apiServerJudges,
       await powerOn('w3', 'empty');
       toy.write('hosts/join.hook', 'rm "$HOSTS/../on-status"');
       toy.edit({ workers: [1, 2, 3] });
-      expect(await apply()).toMatchObject({ code: 2, installed: ['m0', 'w2', 'w3'] });
+      expect(await apply()).toMatchObject({ code: 0, installed: ['m0', 'w2', 'w3'] });
     });
 
     it('is not recorded if it is new', async () => {
