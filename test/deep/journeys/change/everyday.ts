@@ -69,7 +69,8 @@ export function makeChanges(journey: Journey, step: Step): void {
     const file = '/etc/haproxy/haproxy.cfg';
     await lab.host('worker-1').exec(`echo '# by hand' >> ${file} && bash /etc/kvorum/record.sh add ${file}`);
     await journey.apply();
-    const log = await journey.reader.type('cat kvorum.out/prod/apply.log');
+    // On the terminal, the question in the log would be answered.
+    const log = readFileSync(join(journey.reader.project, 'kvorum.out/prod/apply.log'), 'utf8');
     expect(log).toMatch(/This run also changes.*\s+~ host worker-1 +\/etc\/haproxy\/haproxy.cfg\s+Steps/);
     await journey.expectWorking(MORE_NODES);
     expect(await journey.ofNodes('status.capacity.pods')).toEqual(['50', '50', '50']);

@@ -37,6 +37,7 @@ export function changeSettings(journey: Journey, step: Step): void {
     expect((await status()).lines).toEqual([
       expect.stringMatching(/^! kube-proxy differs from the accepted program in: nodePortAddresses\./),
       expect.stringMatching(/^! coredns differs from the accepted program in: corp\.example\.org/),
+      expect.stringContaining('kube-proxy has not restarted since its ConfigMap changed'),
     ]);
     await repair(/^! kube-proxy differs .*: (npx kvorum run .*)/);
     expect(await hasOutdatedPod()).toBe(false);
