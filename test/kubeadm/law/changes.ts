@@ -165,7 +165,7 @@ const host = (role: string) => ({
 const BALANCER = {
   name: refused('other.example.org'),
   port: refused(9443),
-  programs: delivered(BalancerPrograms.inImage()),
+  programs: delivered(BalancerPrograms.packages()),
   ca: delivered('/etc/kvorum/pki/ca.crt'),
   healthPort: inLab(8499),
   stats: delivered({ bind: '127.0.0.1:8498' }),
@@ -332,6 +332,7 @@ export const CHANGES: readonly Change[] = [
   ...changesOf('NodeLocalEndpoint', {
     ...BALANCER,
     public: delivered(VIRTUAL_IP),
+    'public, with packages': delivered(VIRTUAL_IP, { 'NodeLocalEndpoint.programs': BalancerPrograms.packages() }),
     'public, with another address': delivered(
       { ...VIRTUAL_IP, virtualIp: '10.0.0.101' },
       { 'NodeLocalEndpoint.public': VIRTUAL_IP },

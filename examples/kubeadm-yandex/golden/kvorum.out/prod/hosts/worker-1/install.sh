@@ -155,15 +155,20 @@ restore_system_parameters() {
   mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"
 }
 
-# A packaged service stops if the program had both its package and a drop-in, and has neither now: keepalived would keep its
-# address. A time service goes on with the system's settings.
+# A service stops if the program had both its package and a drop-in, and has neither now: keepalived would keep its address. A
+# balancer from the image has its config in place of a package. A time service goes on with the system's settings.
 retire_services() {
-  local request name
-  while read -r request; do
-    name=${request##*/}
-    if [ -e "$request" ] || matches "$name.service" "${enabled_units[@]}"; then continue; fi
-    if has_changed "/etc/systemd/system/$name\.service\.d/"; then systemctl disable --quiet --now "$name.service"; fi
+  local name former=()
+  while read -r name; do
+    [ -e "$name" ] || former+=("${name##*/}")
   done < <(grep '^/etc/kvorum/installer/packages/' "$PENDING")
+  for name in haproxy keepalived; do
+    if has_changed "/etc/$name/" && [[ " ${paths[*]}" != *" /etc/$name/"* ]]; then former+=("$name"); fi
+  done
+  for name in "${former[@]}"; do
+    if matches "$name.service" "${enabled_units[@]}"; then continue; fi
+    if has_changed "/etc/systemd/system/$name\.service\.d/"; then systemctl disable --quiet --now "$name.service"; fi
+  done
   for name in chrony systemd-timesyncd; do
     if matches "$name.service" "${enabled_units[@]}" || ! has_changed "/etc/$name/|/etc/systemd/${name#systemd-}\.conf"; then continue; fi
     if systemctl is-active --quiet "$name.service"; then systemctl restart "$name.service"; fi
