@@ -8,8 +8,7 @@
 # alone, so that a second run takes a second. The cache is ~/.cache/kvorum-judges (or below
 # $XDG_CACHE_HOME); KVORUM_JUDGES names another folder. Programs end up in its bin/.
 #
-# What a machine must bring: go (1.27 or newer), node with npm, terraform, and for Debian packages apt-get as root.
-# micromamba is optional: with it, Kubernetes and a few other programs come from conda-forge instead of being built.
+# What a machine must bring: go (1.27 or newer), node with npm, terraform, micromamba, and for Debian packages apt-get as root.
 set -euo pipefail
 
 # test/judges/kubernetes/releases.ts lists the same Kubernetes releases as the tables below.
@@ -34,6 +33,8 @@ judges=(
   "rclone          debian_file         rclone 1.60 usr/bin/rclone"
   "restic-0.18     conda_or_go         restic 0.18.1 bin/restic github.com/restic/restic github.com/restic/restic/cmd/restic"
   "rclone-1.73     conda_or_go         rclone 1.73.3 bin/rclone github.com/rclone/rclone github.com/rclone/rclone"
+  "minio           conda_file          minio-server 2025.01.20.14.49.07 bin/minio"
+  "mc              conda_file          minio-client 2025.08.13.08.35.41 bin/mc"
   "promtool        debian_file         prometheus 2.42 usr/bin/promtool"
   "nmcli           debian_file         network-manager 1.42 usr/bin/nmcli libnm0"
   "busybox         debian_file         busybox-static 1:1.35 bin/busybox"
@@ -174,7 +175,8 @@ on_request=(
   "ctr-2           go_command         $CONTAINERD v2.3.4 $CONTAINERD/cmd/ctr $CONTAINERD/version.Version"
   "ignition-image  disk_image          test/judges/hypervisors/build-image.sh"
   "cloud-image     disk_image          test/judges/hypervisors/build-cloud-image.sh"
-  "tofu            opentofu_command    v1.12.6"
+  "terraform-1.15  conda_file          terraform 1.15.5 bin/terraform"
+  "tofu            conda_file          opentofu 1.11.5 bin/tofu"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
   "fake-cloud      go_module          test/judges/fake-cloud"
 )
@@ -249,6 +251,14 @@ try_conda() {
     keep out "$name-$version"
     echo -n 'installed '
   fi
+}
+
+# conda_file NAME PACKAGE VERSION FILE: a program that only conda-forge provides.
+conda_file() {
+  try_conda "$1" "v$3" "$2" "$4"
+  [ -x "$cache/programs/$1-v$3/$1" ] || fail "$1 needs micromamba, and $2 $3 from conda-forge"
+  link "$1" "programs/$1-v$3/$1"
+  echo "v$3"
 }
 
 # conda_or_go NAME CONDA_PACKAGE VERSION FILE MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
@@ -369,24 +379,6 @@ flannel_command() {
     cp -R --no-preserve=mode "$source/." .
     sed -i -E '/_ ".*\/backend\/(udp|tencentvpc|wireguard)"/d' main.go
     go_build "$name" "$version" "$3" ''
-    echo -n 'built '
-  fi
-  link "$name" "programs/$name-$version/$name"
-  echo "$version"
-}
-
-# opentofu_command NAME VERSION: OpenTofu needs its own edition of a module, which its go.mod names in a replace directive.
-opentofu_command() {
-  local name=$1 version=$2 module=github.com/opentofu/opentofu manifest old new
-  if [ ! -x "$cache/programs/$name-$version/$name" ]; then
-    need go "Go 1.27 or newer builds $name"
-    go mod init judge >&2
-    go mod edit -require "$module@$version"
-    manifest=$(go mod download -json "$module@$version" | sed -n 's/^\t"GoMod": "\(.*\)",$/\1/p')
-    while IFS='|' read -r old new; do
-      go mod edit -replace "${old/ /@}=${new/ /@}"
-    done < <(sed -n 's/^replace \(.*\) => \(.*\)$/\1|\2/p' "$manifest")
-    go_build "$name" "$version" "$module/cmd/tofu" ''
     echo -n 'built '
   fi
   link "$name" "programs/$name-$version/$name"
