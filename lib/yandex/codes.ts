@@ -8,8 +8,8 @@ export const RESOURCE = {
     level: 'error',
     title: 'the cloud does not offer machines of this size',
     explanation:
-      'Each platform has a list of valid cores, memory per core, and core fractions. Terraform plans any number, ' +
-      'but the cloud rejects the machine in the middle of the apply.',
+      'Each platform has a list of valid cores, memory per core, core fractions and GPUs, and not every zone has every ' +
+      'platform. Terraform plans any machine, but the cloud rejects the machine in the middle of the apply.',
     fix: 'choose one of the sizes in the message',
     source: 'the documentation of Compute Cloud: levels of core performance',
   }),

@@ -104,7 +104,7 @@ export type { VpcSubnetConfig, VpcSubnetDhcpOptions } from './bindings/vpc/vpc-s
 export { YandexProvider } from './bindings/yandex-provider';
 export type { YandexProviderConfig } from './bindings/yandex-provider';
 export type { YandexDisk } from './facts/disks';
-export type { YandexCoreFraction, YandexPlatform } from './facts/platforms';
+export type { YandexCoreFraction, YandexGpuPlatform, YandexPlatform } from './facts/platforms';
 export type { YandexZone } from './facts/zones';
 export { ApiLoadBalancer } from './network/api-load-balancer';
 export type { ApiLoadBalancerProps, BalancedMaster, InternalAddress } from './network/api-load-balancer';

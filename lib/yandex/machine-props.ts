@@ -192,9 +192,9 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
 
 /** Runs the checks of a machine that involve more than one prop. */
 export function validateMachine(props: YandexMachineProps & YandexSavings): readonly Diagnostic[] {
-  const { cluster, host, subnet, address, platform = 'standard-v3', cores, memory } = props;
+  const { cluster, host, subnet, address, platform = 'standard-v3' } = props;
   const name = `${cluster}-${host}`;
-  const size = sizeProblem(platform, cores, memory, props.coreFraction ?? 100);
+  const size = sizeProblem(platform, props);
   return [
     ...(name.length + ETCD.length > 63
       ? [problem(CLOUD.machineName, 'host', 'the name is too long', { given: name, allowed: 'at most 58 characters' })]

@@ -5,6 +5,7 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionPlan } from '../roles/plans';
 import { BALANCER, BOOT_SIZE, DISK, diskSize, INSTANCE, listKeys, sumField } from './changes/recorded-resources';
 import { CLOUD } from './codes';
+import { isHighFrequency } from './facts/platforms';
 import type { YandexQuotas } from './facts/quotas';
 import { NEW_CLOUD } from './facts/quotas';
 import type { MachineDisk } from './machine-props';
@@ -63,7 +64,8 @@ function neededQuotas({ masters, workers, publicApi }: YandexCloudProps, count: 
   const balancers = Number(publicApi === true) + Number(workers?.balancer !== undefined);
   return {
     machines: sum(() => 1),
-    cores: sum(({ cores }) => cores),
+    cores: sum(({ cores, platform }) => (isHighFrequency(platform) ? 0 : cores)),
+    highFrequencyCores: sum(({ cores, platform }) => (isHighFrequency(platform) ? cores : 0)),
     memory: sum(({ memory }) => memory),
     disks: sum(() => 1) + count,
     ssd: sizeOf('network-ssd'),
@@ -77,6 +79,8 @@ function usedQuotas(record: ClusterRecord, props: YandexCloudProps): Required<Ya
   const machines = listKeys(record, INSTANCE);
   const cores = sumField(record, machines, 'resources.cores');
   if (cores === 0) return undefined;
+  const fast = machines.filter((key) => isHighFrequency(record.fields[`${key} platform_id`]?.value));
+  const highFrequencyCores = sumField(record, fast, 'resources.cores');
   const disks = listKeys(record, DISK);
   const sizeOf = (type: MachineDisk): number => {
     const ofType = (keys: readonly string[], property: string): readonly string[] =>
@@ -90,7 +94,8 @@ function usedQuotas(record: ClusterRecord, props: YandexCloudProps): Required<Ya
   );
   return {
     machines: machines.length,
-    cores,
+    cores: cores - highFrequencyCores,
+    highFrequencyCores,
     memory: sumField(record, machines, 'resources.memory'),
     disks: machines.length + disks.length,
     ssd: sizeOf('network-ssd'),

@@ -327,6 +327,7 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
         disks: QUOTA,
         ssd: QUOTA,
         nonreplicatedSsd: QUOTA,
+        highFrequencyCores: QUOTA,
         publicAddresses: QUOTA,
       }),
     ),

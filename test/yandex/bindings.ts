@@ -40,8 +40,9 @@ function isTable(value: unknown): boolean {
 
 /** Values that fit together, where the first that fits its field would not. */
 const CHOSEN: Readonly<Record<string, unknown>> = {
-  cores: 2,
-  memory: 4,
+  cores: 4,
+  memory: 16,
+  gpus: 1,
   coreFraction: 100,
   size: 93,
   fromPort: 80,

@@ -104,6 +104,14 @@ describe('quotas of a running cluster', () => {
     expect(text).toContain('the cluster then has 38 cores');
   });
 
+  test('are reported when it moves to compute-optimized cores, which do not count as usual ones', () => {
+    const fast = masters({ platform: 'highfreq-v4a', cores: 16, memory: 16 });
+    expect(found({}, fast)).toMatchObject([
+      { given: '48 compute-optimized cores', allowed: '0 compute-optimized cores' },
+    ]);
+    expect(found({}, { ...fast, quotas: { highFrequencyCores: 48, ssd: 400 } })).toEqual([]);
+  });
+
   test('are reported when a disk grows', () => {
     expect(found({}, masters({ etcdDiskSize: 64 }))).toMatchObject([{ given: '442 GB of SSD' }]);
   });
@@ -111,6 +119,7 @@ describe('quotas of a running cluster', () => {
   test.each([
     ['stays as it is', workers(10), workers(10)],
     ['shrinks', masters({ cores: 16, memory: 16 }), masters({ cores: 12, memory: 12 })],
+    ['keeps its compute-optimized cores', masters({ platform: 'highfreq-v4a' }), masters({ platform: 'highfreq-v4a' })],
     ['grows within them', {}, masters({ cores: 8 })],
   ])('are not reported when it %s', (_, from, to) => expect(found(from, to)).toEqual([]));
 });

@@ -25,7 +25,7 @@ export interface YandexInstanceClassSpec {
    */
   readonly coreFraction?: YandexCoreFraction;
   /**
-   * Number of GPUs.
+   * Number of GPUs. They need a `platformID` that has them, such as `standard-v3-t4`.
    *
    * @default 0
    */

@@ -7,11 +7,17 @@ export interface YandexQuotas {
    */
   readonly machines?: number;
   /**
-   * Number of cores.
+   * Number of cores, except those of the `highfreq` platforms.
    *
    * @default 32
    */
   readonly cores?: number;
+  /**
+   * Number of cores of the `highfreq` platforms, which the cloud calls compute-optimized.
+   *
+   * @default 0
+   */
+  readonly highFrequencyCores?: number;
   /**
    * Memory, in GB.
    *
@@ -48,6 +54,7 @@ export interface YandexQuotas {
 export const NEW_CLOUD: Readonly<Record<keyof YandexQuotas, readonly [quota: number, unit: string]>> = {
   machines: [12, 'machines'],
   cores: [32, 'cores'],
+  highFrequencyCores: [0, 'compute-optimized cores'],
   memory: [128, 'GB of memory'],
   disks: [32, 'disks'],
   ssd: [200, 'GB of SSD'],

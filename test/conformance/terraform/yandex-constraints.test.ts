@@ -88,7 +88,7 @@ function damages(rule: Constraint): Readonly<Record<string, Damage>> {
       });
   }
   if (rule.size_step !== undefined) result.size_step = () => rule.size_step![0]!.step + 1;
-  if (rule.platform_table === true) result.platform_table = (v) => ({ ...(v as Values), cores: 3, gpus: undefined });
+  if (rule.platform_table === true) result.platform_table = (v) => ({ ...(v as Values), cores: 3 });
   if (map?.max_entries !== undefined) {
     const entries = Array.from({ length: map.max_entries + 1 }, (_, i) => [`a${i}`, 'a']);
     result['map.max_entries'] = () => Object.fromEntries(entries);

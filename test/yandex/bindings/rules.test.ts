@@ -41,6 +41,17 @@ test.each<readonly [Partial<ComputeInstanceConfig>, readonly string[]]>([
   [{ hostname: 'cp-0..org' }, ['KV1206']],
   [{ zone: 'ru-central1-d' }, ['KV7002']],
   [{ zone: 'ru-central1-d', platformId: 'standard-v2' }, []],
+  [{ zone: 'ru-central1-e' }, ['KV7002']],
+  [{ zone: 'ru-central1-e', platformId: 'highfreq-v3' }, ['KV7002']],
+  [{ zone: 'ru-central1-d', platformId: 'highfreq-v3' }, []],
+  [{ platformId: 'highfreq-v3', schedulingPolicy: { preemptible: true } }, ['KV7002']],
+  [{ platformId: 'standard-v3', schedulingPolicy: { preemptible: true } }, []],
+  [{ resources: { cores: 8, memory: 48, gpus: 1 } }, ['KV7002']],
+  [{ resources: { cores: 8, memory: 48, gpus: 1 }, platformId: 'gpu-standard-v2' }, []],
+  [{ resources: { cores: 8, memory: 48, gpus: 1 }, platformId: 'gpu-standard-v2', zone: 'ru-central1-d' }, ['KV7002']],
+  [{ resources: { cores: 8, memory: 48, gpus: 2 }, platformId: 'gpu-standard-v2' }, ['KV7002']],
+  [{ resources: { cores: 8, memory: 48, gpus: 1, coreFraction: 50 }, platformId: 'gpu-standard-v2' }, ['KV7002']],
+  [{ resources: { cores: 3, memory: 6, gpus: 0 } }, ['KV7002']],
 ])('a machine with %j: %j', (change, codes) => {
   const config = {
     resources: { cores: 2, memory: 4 },

@@ -1,7 +1,15 @@
-import type { YandexPlatform } from '../../../yandex/facts/platforms';
-import { hasPlatform, sizeProblem, YANDEX_PLATFORMS } from '../../../yandex/facts/platforms';
+import { findClosest } from '../../../core/errors/format';
+import type { MachineSize } from '../../../yandex/facts/platforms';
+import {
+  GPU_PLATFORMS,
+  hasGpus,
+  isHighFrequency,
+  isKnownPlatform,
+  sizeProblem,
+  YANDEX_PLATFORMS,
+  zoneProblem,
+} from '../../../yandex/facts/platforms';
 import { FULL_ZONE } from '../../../yandex/facts/zones';
-import type { YandexPermanentInstanceClass } from '../../kinds/dhctl/yandex-cluster-instance-class';
 import type { YandexInstanceClassSpec } from '../../kinds/yandex-instance-class';
 import { yandexConfiguration } from '../cluster-documents';
 import type { RenderedObject } from '../engine/rendered-object';
@@ -21,8 +29,11 @@ interface Machines {
   /** The name of the object's processor platform field. */
   readonly platformField: string;
   readonly platform: string;
-  readonly size: Pick<YandexPermanentInstanceClass, 'cores' | 'memory' | 'coreFraction'>;
+  /** Its memory is in MB. */
+  readonly size: MachineSize;
   readonly zones: readonly string[];
+  /** False if no group creates any. */
+  readonly isUsed: boolean;
 }
 
 const CLASS = 'YandexInstanceClass';
@@ -45,26 +56,27 @@ function machinesOfDhctl(tree: RenderedTree): readonly Machines[] {
     platform: instanceClass.platform ?? 'standard-v2',
     size: instanceClass,
     zones: usedZones(zones, document.fields.zones, document.release).toSorted().slice(0, replicas),
+    isUsed: replicas > 0,
   }));
 }
 
 function machinesOfClasses(tree: RenderedTree): readonly Machines[] {
   const groups = groupsOf(tree);
-  return (
-    tree
-      .own<{ readonly spec: YandexInstanceClassSpec }>(CLASS)
-      // Machines with GPUs have other sizes.
-      .filter(({ fields }) => (fields.spec.gpus ?? 0) === 0)
-      .map(({ scope, name, fields: { spec } }) => ({
-        place: { scope, property: 'spec' },
-        platformField: 'platformID',
-        platform: spec.platformID ?? 'standard-v3',
-        size: spec,
-        zones: groups.flatMap(([group, zones]) =>
-          group.fields.spec.cloudInstances?.classReference.name === name ? zones : [],
-        ),
-      }))
-  );
+  return tree.own<{ readonly spec: YandexInstanceClassSpec }>(CLASS).map(({ scope, name, fields: { spec } }) => {
+    const users = groups.filter(([group]) => group.fields.spec.cloudInstances?.classReference.name === name);
+    return {
+      place: { scope, property: 'spec' },
+      platformField: 'platformID',
+      platform: spec.platformID ?? 'standard-v3',
+      size: spec,
+      zones: users.flatMap(([, zones]) => zones),
+      isUsed: users.length > 0,
+    };
+  });
+}
+
+function allMachines(tree: RenderedTree): readonly Machines[] {
+  return [...machinesOfDhctl(tree), ...machinesOfClasses(tree)];
 }
 
 export const MACHINES_ARE_OFFERED = treeRule(
@@ -74,33 +86,74 @@ export const MACHINES_ARE_OFFERED = treeRule(
     advice: true,
     title: 'Yandex Cloud does not offer this machine',
     explanation:
-      'Each CPU platform has certain numbers of cores and amounts of memory, and not every zone has every platform. Deckhouse ' +
+      'Each platform has certain numbers of cores and GPUs and amounts of memory, and not every zone has every platform. Deckhouse ' +
       'accepts any, and then fails to create the machine.',
     fix: 'choose one of the allowed values, or another platform',
     source: 'the documentation of Yandex Compute Cloud',
   },
   (tree, report) => {
-    for (const { place, platformField, platform, size, zones } of [
-      ...machinesOfDhctl(tree),
-      ...machinesOfClasses(tree),
-    ]) {
-      const zone = zones.find((one) => !hasPlatform(one, platform));
-      if (zone !== undefined) {
-        report(place.scope, `${place.property}.${platformField}`, {
-          message: `the CPU platform ${platform} is not available in ${zone}`,
-          given: `${platform} in ${zone}`,
-          allowed: 'standard-v2 and later',
-        });
+    for (const { place, platformField, platform, size, zones } of allMachines(tree)) {
+      const missing = zones.map((zone) => zoneProblem(zone, platform)).find((found) => found !== undefined);
+      if (missing !== undefined) {
+        const message = `the platform ${platform} is not available in every zone of the machines`;
+        report(place.scope, `${place.property}.${platformField}`, { message, ...missing });
       }
       // KV3607 and KV3608 report memory that is not a whole number of gigabytes.
-      if (!YANDEX_PLATFORMS.includes(platform as YandexPlatform) || size.memory % 1024 !== 0) continue;
-      const found = sizeProblem(platform as YandexPlatform, size.cores, size.memory / 1024, size.coreFraction ?? 100);
+      if (!isKnownPlatform(platform) || size.memory % 1024 !== 0) continue;
+      const found = sizeProblem(platform, { ...size, memory: size.memory / 1024 });
       if (found === undefined) continue;
       const { property, given, allowed } = found;
       report(place.scope, `${place.property}.${property}`, {
-        message: `the CPU platform ${platform} does not offer this value of ${property}`,
+        message: `the platform ${platform} does not offer this value of ${property}`,
         given,
         allowed,
+      });
+    }
+  },
+);
+
+export const PLATFORMS_ARE_KNOWN = treeRule(
+  {
+    code: 'KV3634',
+    level: 'warning',
+    title: 'the library does not know this Yandex Cloud platform',
+    explanation:
+      'Deckhouse accepts any name, and fails to create the machine if the cloud has no such platform. The size of the ' +
+      'machine is not checked.',
+    fix: 'correct the name, or acknowledge this if the platform is new',
+    source: 'the documentation of Yandex Compute Cloud',
+  },
+  (tree, report) => {
+    const known = [...YANDEX_PLATFORMS, ...GPU_PLATFORMS];
+    for (const { place, platformField, platform } of allMachines(tree)) {
+      if (isKnownPlatform(platform)) continue;
+      const guess = findClosest(platform, known);
+      report(place.scope, `${place.property}.${platformField}`, {
+        message: `the platform is unknown${guess === undefined ? '' : `; did you mean ${guess}?`}`,
+        given: platform,
+        allowed: known.join(', '),
+      });
+    }
+  },
+);
+
+export const PLATFORMS_HAVE_A_QUOTA = treeRule(
+  {
+    code: 'KV3635',
+    level: 'warning',
+    title: 'the machines need a quota that is 0 in a new cloud',
+    explanation:
+      'GPUs and the cores of the `highfreq` platforms have quotas of their own. Until these are raised, the cloud ' +
+      'creates no such machine.',
+    fix: 'have the quota raised in the cloud console, and acknowledge this',
+    source: 'the quotas of Yandex Compute Cloud',
+  },
+  (tree, report) => {
+    for (const { place, platformField, platform, isUsed } of allMachines(tree)) {
+      if (!isUsed || !(hasGpus(platform) || isHighFrequency(platform))) continue;
+      report(place.scope, `${place.property}.${platformField}`, {
+        message: `${hasGpus(platform) ? 'the GPUs' : 'the compute-optimized cores'} of ${platform} have their own quota`,
+        given: platform,
       });
     }
   },

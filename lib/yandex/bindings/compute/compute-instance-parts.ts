@@ -18,7 +18,7 @@ export interface ComputeInstanceResources {
    */
   readonly coreFraction?: YandexCoreFraction;
   /**
-   * Number of GPUs.
+   * Number of GPUs. They need a platform that has them, such as `standard-v3-t4`.
    *
    * @default - none
    */

@@ -5,18 +5,18 @@ import { PLATFORM_LIMITS } from '../../../machine/config/platform';
 import type { Judged } from '../../../terraform/check-config';
 import { RESOURCE } from '../../codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from '../../facts/disks';
-import type { YandexPlatform } from '../../facts/platforms';
-import { hasPlatform, sizeProblem } from '../../facts/platforms';
+import { isKnownPlatform, sizeProblem, zoneProblem } from '../../facts/platforms';
 
 const MOST_BYTES_OF_A_VALUE = PLATFORM_LIMITS.yandex.bytes;
 const MOST_BYTES = 524288;
 
 /** Runs the checks of a machine that involve more than one property. Lazy values are skipped. */
 export function validateInstance(config: Judged): readonly Diagnostic[] {
-  const { resources, platformId = 'standard-v1', zone, bootDisk, metadata } = config;
+  const { resources, platformId = 'standard-v1', zone, bootDisk, metadata, schedulingPolicy } = config;
+  const preemptible = isPlain(schedulingPolicy) && schedulingPolicy.preemptible === true;
   const disk = isPlain(bootDisk) && isPlain(bootDisk.initializeParams) ? bootDisk.initializeParams : {};
   return [
-    ...(isPlain(resources) ? validateMachine(platformId, resources) : []),
+    ...(isPlain(resources) ? validateMachine(platformId, resources, preemptible) : []),
     ...validatePlatform(platformId, zone, 'platformId'),
     ...validateDisk(disk, 'bootDisk.initializeParams.size'),
     ...(isPlain(metadata) ? validateMetadata(metadata) : []),
@@ -25,13 +25,10 @@ export function validateInstance(config: Judged): readonly Diagnostic[] {
 
 /** Reports a platform that is not available in a zone. */
 export function validatePlatform(platform: unknown, zone: unknown, property: string): readonly Diagnostic[] {
-  if (hasPlatform(zone, platform)) return [];
-  const more = {
-    given: `${String(platform)} in ${String(zone)}`,
-    allowed: 'standard-v2 and later',
-    fix: `set ${property}: 'standard-v3'`,
-  };
-  return [problem(RESOURCE.size, property, 'this CPU platform is not available in the zone', more)];
+  const found = zoneProblem(zone, platform);
+  if (found === undefined) return [];
+  const fix = `set ${property} to one of the allowed values, or choose other zones`;
+  return [problem(RESOURCE.size, property, 'this platform is not available in the zone', { ...found, fix })];
 }
 
 /** Reports a disk whose size must be a multiple of 93 GB and is not. */
@@ -41,17 +38,15 @@ export function validateDisk({ type, size }: Judged, property: string): readonly
   return [problem(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
 }
 
-function validateMachine(
-  platform: unknown,
-  { cores, memory, coreFraction = 100, gpus }: Judged,
-): readonly Diagnostic[] {
-  // Machines with GPUs come in different sizes.
-  if (typeof platform !== 'string' || gpus !== undefined) return [];
+function validateMachine(platform: unknown, resources: Judged, preemptible: boolean): readonly Diagnostic[] {
+  const { cores, memory, coreFraction = 100, gpus = 0 } = resources;
+  if (typeof platform !== 'string' || !isKnownPlatform(platform) || typeof gpus !== 'number') return [];
   if (typeof cores !== 'number' || typeof memory !== 'number' || typeof coreFraction !== 'number') return [];
-  const found = sizeProblem(platform as YandexPlatform, cores, memory, coreFraction);
+  const found = sizeProblem(platform, { cores, memory, coreFraction, gpus, preemptible });
   if (found === undefined) return [];
   const { property, given, allowed } = found;
-  return [problem(RESOURCE.size, `resources.${property}`, 'the cloud does not offer this machine', { given, allowed })];
+  const path = `${property === 'preemptible' ? 'schedulingPolicy' : 'resources'}.${property}`;
+  return [problem(RESOURCE.size, path, 'the cloud does not offer this machine', { given, allowed })];
 }
 
 function validateMetadata(metadata: Judged): readonly Diagnostic[] {

@@ -5,8 +5,8 @@ import { map, object, oneOf, optional, required, text } from '../../../core/sche
 import type { OwnProperties } from '../../../terraform/check-config';
 import { defineResource } from '../../../terraform/check-config';
 import { blocks, DURATION, FLAG } from '../../../terraform/fields';
-import type { YandexPlatform } from '../../facts/platforms';
-import { YANDEX_PLATFORMS } from '../../facts/platforms';
+import type { YandexGpuPlatform, YandexPlatform } from '../../facts/platforms';
+import { GPU_PLATFORMS, YANDEX_PLATFORMS } from '../../facts/platforms';
 import type { YandexZone } from '../../facts/zones';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
@@ -56,7 +56,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
    *
    * @default 'standard-v1'
    */
-  readonly platformId?: YandexPlatform;
+  readonly platformId?: YandexPlatform | YandexGpuPlatform;
   /**
    * Metadata that programs on the machine can read, including `user-data` and `ssh-keys`. A change reaches the machine,
    * but does not set it up again.
@@ -154,7 +154,10 @@ export const COMPUTE_INSTANCE = defineResource(
     networkInterface: required(blocks(NETWORK_INTERFACE, { minItems: 1 }), STOPS),
     hostname: optional(HOST_NAME, REPLACES),
     zone: optional(ZONE, REPLACES),
-    platformId: optional(oneOf<YandexPlatform>(YANDEX_PLATFORMS), { ...STOPS, platformDefault: 'standard-v1' }),
+    platformId: optional(oneOf<YandexPlatform | YandexGpuPlatform>([...YANDEX_PLATFORMS, ...GPU_PLATFORMS]), {
+      ...STOPS,
+      platformDefault: 'standard-v1',
+    }),
     metadata: optional(map(text())),
     metadataOptions: optional(METADATA_OPTIONS),
     secondaryDisk: optional(blocks(SECONDARY_DISK, { maxItems: 15 })),
