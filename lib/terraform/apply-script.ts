@@ -1,3 +1,5 @@
+import type { TerraformResource } from 'cdktf';
+
 import { withValues } from '../core/output/bash-source';
 import { quoteBashWord, singleQuote } from '../core/output/bash-word';
 import { defineFail, prelude } from '../core/output/prelude';
@@ -13,11 +15,14 @@ import source from './scripts/apply.sh';
 import destroy from './scripts/destroy.sh';
 import eraseConfigs from './scripts/erase-configs.sh';
 import masters from './scripts/masters.sh';
+import recover from './scripts/recover.sh';
 import routes from './scripts/routes.sh';
+import stateLock from './scripts/state-lock.sh';
 import state from './scripts/state.sh';
+import targets from './scripts/targets.sh';
 import terraform from './scripts/terraform.sh';
 import workers from './scripts/workers.sh';
-import type { StackResources } from './stack-resources';
+import type { Lookup, StackResources } from './stack-resources';
 
 /** Describes a provider's resources for machines. */
 export interface MachineResource {
@@ -37,6 +42,16 @@ export interface MachineResource {
   readonly withoutConfig: object;
 }
 
+/** The targets of a load balancer in a cluster's first stack. */
+export interface TargetGroup {
+  /** The state address of the group. */
+  readonly group: string;
+  /** The state address of its load balancer. */
+  readonly balancer: string;
+  /** The private addresses of the machines. */
+  readonly addresses: readonly string[];
+}
+
 /** What the scripts need to know about a cluster's place in its cloud. */
 export interface CloudFacts {
   /** The ID of its folder. Undefined if only Terraform knows it. */
@@ -49,6 +64,9 @@ export interface CloudFacts {
   readonly ruleType: string;
   /** The state address of the API's load balancer. Undefined if there is none. */
   readonly apiBalancer: string | undefined;
+  readonly targetGroups: readonly TargetGroup[];
+  /** How to find one of the cluster's resources in the cloud. Undefined if that is not possible. */
+  readonly findLookup: (resource: TerraformResource) => Lookup | undefined;
   /** The command that starts a machine, without its ID. */
   readonly startCommand: string;
   /** The zones that a cluster got by default up to 0.5.0, as they are written in a program. */
@@ -73,7 +91,16 @@ export interface AppliedCluster extends Partial<StackResources> {
 /** Renders the script that applies the stacks of a cluster, one at a time. */
 export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster: AppliedCluster): string {
   const { type, disk, setup, joinsAtBoot, stops, stopsToSwitch } = machine;
-  const { name, folder, stacks, leaving = [], requiredStacks = [], ofUser = [], protectedOnes = [] } = cluster;
+  const {
+    name,
+    folder,
+    stacks,
+    leaving = [],
+    requiredStacks = [],
+    ofUser = [],
+    protectedOnes = [],
+    lookups = [],
+  } = cluster;
   const row = (stack: ClusterStack): string => {
     const { id, hosts, master = '-', formerly, destroys = '-' } = stack;
     const addresses = formerly === undefined ? master : `${formerly},${master}`;
@@ -85,6 +112,10 @@ export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster
     required_stacks: requiredStacks.map(quoteBashWord).join(' '),
     user_resources: quoteBashWord(ofUser.join('\n')),
     protected_resources: quoteBashWord(protectedOnes.join('\n')),
+    lookups: quoteBashWord(lookups.join('\n')),
+    target_groups: quoteBashWord(
+      cloud.targetGroups.map(({ group, balancer, addresses }) => [group, balancer, ...addresses].join(' ')).join('\n'),
+    ),
     cluster: quoteBashWord(name),
     stack_list: STACK_LIST_FILE,
     stack_digest: STACK_DIGEST_FILE,
@@ -112,7 +143,9 @@ export function applyScript(machine: MachineResource, cloud: CloudFacts, cluster
     prelude('ask_to_type', 'take_lock', 'with_progress', 'print_progress', 'show_path', 'is_same_ca'),
     SSH_FUNCTIONS,
     APPLY_LOCK,
-    ...[terraform, state, masters, workers, eraseConfigs, destroy].map((part) => withValues(part.trimEnd(), values)),
+    ...[terraform, state, stateLock, recover, masters, workers, targets, eraseConfigs, destroy].map((part) =>
+      withValues(part.trimEnd(), values),
+    ),
   ];
   return withValues(source, { ...values, includes: includes.join('\n\n') });
 }

@@ -47,6 +47,7 @@ export function writeApplyScript(
   const applied = { name, folder, stacks, leaving: leaving.map(({ address }) => address) };
   const listResources = trackResources(
     membersOf(chart).filter(({ node }) => stacks.some((one) => one.path === node.path)),
+    cloud.findLookup,
   );
   const joinsAtBoot =
     machine.setup === 'ignition' && !steps.some(({ creates, run }) => creates === true && run !== undefined);

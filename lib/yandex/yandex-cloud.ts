@@ -245,7 +245,8 @@ export class YandexCloud implements IInfrastructure {
       ].map((found) => ({ ...found, scope: context.chart })),
     );
     const machine = { ...MACHINE, setup: props.os.setup };
-    return writeApplyScript(context, machine, cloudFacts(context.name, props), stacks, leaving, distribution);
+    const facts = cloudFacts(context.name, props, [...masters, ...planned.workers]);
+    return writeApplyScript(context, machine, facts, stacks, leaving, distribution);
   }
 
   /** @internal */
@@ -306,7 +307,9 @@ function imageIdIn(stack: TerraformStack, { imageId, imageFamily }: YandexCloudP
 }
 
 function spreadGroup(stack: TerraformStack, name: string): string {
-  const group = new ComputePlacementGroup(stack, 'masters', { name, placementStrategySpread: true });
+  // The provider neither imports nor updates the strategy, so an imported group would fail every apply.
+  const lifecycle = { ignoreChanges: ['placement_strategy_spread'] };
+  const group = new ComputePlacementGroup(stack, 'masters', { name, placementStrategySpread: true, lifecycle });
   setStateAddress(group, name);
   return group.id;
 }

@@ -9,7 +9,7 @@ import type { Needs } from './shared';
 import { judge } from './shared';
 
 export { BUCKETS, FOLDER_ID } from './fake-cloud/account';
-export type { Disk, Instance, Quotas, Resource, World } from './fake-cloud/world';
+export type { Disk, Instance, Operation, Quotas, Resource, World } from './fake-cloud/world';
 
 /** What a suite lists in its needs. */
 export const fakeCloudNeeds: Needs = { judges: FAKE_CLOUD_JUDGES, linux: true, root: true };

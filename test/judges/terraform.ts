@@ -72,6 +72,8 @@ export class Terraform {
       GOGC: '800',
       KVORUM_TERRAFORM_JOURNAL: this.journalFile,
       KVORUM_TERRAFORM_DOWNTIME: downtime,
+      // The name in the samples of test/yandex/bindings.ts.
+      KVORUM_TERRAFORM_EXISTING: 'abc',
     };
   }
 

@@ -503,6 +503,16 @@ describe('apply.sh', () => {
       expect(isApplied('master-2')).toBe(false);
     });
 
+    it('is told from one that has failed, which a start may not repair', async () => {
+      put('master-1/unchanged');
+      put('master-1/cloud', renderPriorState([machineOf('master-1', { status: 'error' })]));
+      expect(await apply()).toEqual({
+        code: 1,
+        said: expect.stringContaining('apply.sh --replace master-1') as string,
+      });
+      expect(isApplied()).toBe(false);
+    });
+
     it('is not waited for before another master changes', async () => {
       put('down-10.0.0.2');
       expect((await apply()).said).not.toContain(START);

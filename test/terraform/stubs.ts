@@ -101,6 +101,8 @@ const CLOUD: CloudFacts = {
   namePattern: ({ master, hosts }) => (master === undefined ? 'prod-worker-[0-9]+' : `prod-${hosts[0]}(-etcd)?`),
   ruleType: 'yandex_vpc_security_group_rule',
   apiBalancer: undefined,
+  targetGroups: [],
+  findLookup: () => undefined,
   startCommand: 'yc compute instance start --id',
   formerZones: "['a', 'b']",
   hasGateways: false,

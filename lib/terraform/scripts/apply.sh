@@ -7,6 +7,7 @@
 #   apply.sh --refresh        only saves the current addresses of the machines in machines.txt, for the other scripts
 #   apply.sh --check          refreshes them, and shows what would change in the first stack
 #   apply.sh --open-access    applies only the security rules, for example while SSH is closed
+#   apply.sh --import NAME    applies one stack, after it has added to its state what a killed run in another checkout has created
 #   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #            --lost           with --replace: the master is not a running etcd member, so the others need not be ready
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
@@ -48,7 +49,7 @@ folder=${KVORUM_STACKS:-${project}cdktf.out/stacks}
 tf=${TF:-terraform}
 ca=${KVORUM_CA:-$here/ca.crt}
 limit=${KVORUM_LIMIT:-$((${KVORUM_WAIT:-0} > 900 ? KVORUM_WAIT : 900))}
-only='' replace='' is_lost='' destroy='' erase='' created='' planned=''
+only='' replace='' is_lost='' destroy='' erase='' imports='' created='' planned=''
 mode=apply
 words=$*
 
@@ -64,10 +65,11 @@ parse_arguments() {
       --plan | --refresh | --check | --open-access | --list-masters | --list-resources) mode=${1#--} ;;
       --erase-configs) erase=yes ;;
       --lost) is_lost=yes ;;
-      --only | --replace | --destroy | --is-ready | --destroy-cluster)
+      --only | --import | --replace | --destroy | --is-ready | --destroy-cluster)
         [ $# -gt 1 ] || fail "$1 needs a name"
         case $1 in
           --only) only=$2 ;;
+          --import) imports=$2 only=$2 ;;
           --is-ready) mode='is-ready' only=$2 ;;
           --replace) replace=$2 only=$2 ;;
           --destroy) destroy="$destroy $2" ;;
@@ -85,6 +87,7 @@ parse_arguments() {
   done
   [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
   [ -z "$is_lost" ] || [ -n "$replace" ] || fail '--lost needs --replace'
+  [[ -z $imports || -z $modes$replace$erase ]] || fail '--import cannot be combined with other options'
   # Otherwise --plan --destroy-cluster would destroy it.
   if [[ $modes =~ --(refresh|check|open-access|list-resources|destroy-cluster) && "$modes$only$erase$destroy" != " ${BASH_REMATCH[0]}" ]]; then
     fail "${BASH_REMATCH[0]} is for the whole cluster, and cannot be combined with other options"
@@ -119,6 +122,7 @@ require_ready() { [ "$address" = - ] || is_ready "$address" || fail "the API ser
 
 apply_stack() {
   echo "== $id"
+  if [ "$mode" = apply ]; then recover_stack; elif ! can_show_plan; then return 0; fi
   destroy="$destroy $replaceable"
   if [ -n "$replace" ]; then
     replace_machine
@@ -141,6 +145,9 @@ apply_selected() {
   fi
   if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks independent; fi
   in_each_stack apply_stack "${selected[@]}"
+  # --import is for one stack.
+  imports=''
+  complete_targets
   # `kvorum apply` and the runbooks go on by themselves.
   [ -z "${KVORUM_RUN_FOLDER-}$is_lost" ] || return 0
   if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi

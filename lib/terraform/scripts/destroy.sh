@@ -66,6 +66,7 @@ check_destruction() {
 
 destroy_stack() {
   local own
+  recover_stack
   plan_destruction
   if [ -z "$own" ]; then save_machines && return; fi
   echo "== $id"

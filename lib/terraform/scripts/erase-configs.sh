@@ -17,6 +17,7 @@ erase_configs() {
     names+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
   done
   [ -n "$machines" ] || return 0
+  if [ "$mode" = apply ]; then recover_stack; fi
   make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
   echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
   make_plan "$id" "${targets[@]}" > /dev/null || status=$?

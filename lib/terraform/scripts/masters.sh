@@ -110,6 +110,8 @@ apply_master() {
   # A machine that waits for hosts/apply.sh has no API server, and creating one does not affect etcd.
   if [[ $joins_at_boot = no && -n $is_new ]]; then apply_plan && return; fi
   if [ "$joins_at_boot" = yes ] || is_ready "$address"; then was_ready=yes; fi
+  # The provider also starts a machine that an interrupted run has stopped.
+  if [[ -n $(describe_stopped "$hosts") && -n $(list_machines stops) ]] && has_run; then was_ready=yes; fi
   wait_for_others
   apply_plan
   [ -z "$was_ready" ] || wait_for "$address" "$id was applied"

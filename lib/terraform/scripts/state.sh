@@ -36,12 +36,16 @@ prepare_stack() {
   require_own_state
   require_kept_state
   require_assumed_zones
+  free_own_lock
+  if [ -n "$(list_tainted)" ]; then tainted_stacks+=" $id"; fi
 }
 
-# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
-# network, and the lock has an identity once the cluster has run.
+# has_run: the lock has an identity once the cluster has run.
+has_run() { grep -qs '^identity ' "$here/runbooks/identity.txt"; }
+
+# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the network.
 require_kept_state() {
-  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
+  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && has_run || return 0
   fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
     "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
 }
@@ -70,7 +74,9 @@ require_current_stacks() {
 # this program. An earlier program may have added resources of any name to a stack, so one of the cluster's is proof enough.
 require_own_state() {
   local named example
-  named=$(grep -E '^(@named_types@) ' <<< "$resources") || return 0
+  # The cloud has not told the folder of a resource whose creation was interrupted.
+  named=$(sed -nE "s/\"folder_id\":null/\"folder_id\":\"$cloud_folder\"/; /^(@named_types@) /p" <<< "$resources")
+  [ -n "$named" ] || return 0
   # With -q, the second grep would break the pipe of a large state.
   if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -F "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}" > /dev/null; then return; fi
   example=$(sed -n '1s/^\([^ ]*\) \([^ ]*\) .*"folder_id":"\([^"]*\)".*/\1.\2 in the folder \3/p' <<< "$named")
@@ -81,7 +87,7 @@ require_own_state() {
 # refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state, so it needs no lock.
 refresh_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
-  if grep -q '^@type@ ' <<< "$resources"; then
+  if grep -qE '^(@type@|@disk@) ' <<< "$resources"; then
     planned=yes
     in_stack "$id" plan -input=false -no-color -refresh-only -lock=false -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
     resources=$(read_prior_state "$refresh_plan") || fail "the plan of $id cannot be read"
@@ -131,10 +137,11 @@ save_machines() {
 list_saved_machines() { [ ! -e "$here/machines.txt" ] || awk -v id="$id" '$NF == id && $1 != "api"' "$here/machines.txt"; }
 list_public_addresses() { list_saved_machines | awk '$5 != "-" { print $2, $5 }'; }
 
-# describe_stopped HOSTS: prints a line, after a line break, for each of these hosts whose machine is stopped.
+# describe_stopped HOSTS: prints a line, after a line break, for each of these hosts whose machine is stopped, or has failed.
 describe_stopped() {
   [ ! -e "$here/machines.txt" ] || awk -v hosts=" $1 " '
     index(hosts, " " $2 " ") && $6 == "stopped" { printf "\nThe machine of %s is stopped. To start it, run: @start@ %s", $2, $3 }
+    index(hosts, " " $2 " ") && $6 == "error" { printf "\nThe machine of %s has failed. To recreate it, run: apply.sh --replace %s", $2, $2 }
   ' "$here/machines.txt"
 }
 

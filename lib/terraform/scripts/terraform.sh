@@ -8,7 +8,7 @@ provider_lock=.terraform.lock.hcl
 # clean_up: removes plans, which contain keys, and overrides, which allow destroying a machine.
 clean_up() {
   local row
-  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/"{"$plan","$refresh_plan","$override"}; done
+  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/"{"$plan","$refresh_plan","$override","$lookup_file"}; done
 }
 
 # lock_stacks: two runs could take two masters down. Terraform inherits the locked descriptor, so even if this script is killed,
@@ -38,6 +38,10 @@ lock_stacks() {
 in_stack() {
   local id=$1
   shift
+  # Since 1.11.2, Terraform sends checksums despite this setting. A storage that is only compatible with S3 may reject them.
+  if grep -qs '"skip_s3_checksum": true' "$folder/$id/cdk.tf.json"; then
+    local -x AWS_REQUEST_CHECKSUM_CALCULATION=when_required AWS_RESPONSE_CHECKSUM_VALIDATION=when_required
+  fi
   "$tf" -chdir="$folder/$id" "$@"
 }
 
@@ -70,7 +74,7 @@ make_plan() {
   local id=$1
   shift
   planned=yes
-  in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
+  in_locked_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
 }
 
 # plan_stack OPTION...: plans the current stack, and sets has_changes.
@@ -91,16 +95,18 @@ plan_stack() {
 apply_plan() {
   local status=0 before
   before=$(list_public_addresses)
-  in_stack "$id" apply -input=false -no-color -parallelism="${1:-10}" "$plan" || status=$?
+  note_creations
+  in_locked_stack "$id" apply -input=false -no-color -parallelism="${1:-10}" "$plan" || status=$?
   rm -f "$folder/$id/$plan"
   if [ "$status" != 0 ]; then
     (refresh_stack) || true
     fail "the cloud has not applied $id: see the error above. Nothing after it was changed.$(describe_stopped "$hosts")"
   fi
+  rm -f "$folder/$id/$unfinished"
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   save_machines
   if [[ -n $before && $(list_public_addresses) != "$before" && $address != - && -z $replace$erase && $mode = apply ]]; then
-    in_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
+    in_locked_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
     echo 'The outputs above are from before the restart.'
     list_public_addresses | sed 's/ / now has the public address /'
   fi
@@ -176,6 +182,7 @@ require_other_stacks() {
 open_access() {
   local targets
   prepare_stack
+  recover_stack
   plan_stack > /dev/null
   read_plan
   read -ra targets <<< "$(list_changes '"(create|update|delete)"' @rule@ | sed 's/^\([^"]*\)".*/-target=\1/' | tr '\n' ' ')"

@@ -21,6 +21,7 @@ apply_other_stack() {
     read_plan
     if plans '"create"\]' @type@; then created=yes; fi
     confirm_destruction "$(list_machines destroys)"
+    if [[ -n $target_groups && $id = "${stacks[0]%% *}" ]]; then limit_targets; fi
     stopping=$(list_machines stops)
   fi
   if [ -n "$stopping" ] && can_drain "$stopping"; then

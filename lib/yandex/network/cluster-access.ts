@@ -64,7 +64,7 @@ function addOutput(stack: TerraformStack, name: string, value: string): void {
 }
 
 /** A balancer's targets. A machine that moves is listed with both its old and its new address. */
-function targetsOf(machines: readonly PlannedMachine[], role: 'master' | 'worker'): readonly MachinePlace[] {
+export function targetsOf(machines: readonly PlannedMachine[], role: 'master' | 'worker'): readonly MachinePlace[] {
   return machines
     .filter(({ host }) => host.role === role)
     .flatMap(({ subnet, address, formerly }) => [

@@ -1,4 +1,4 @@
-/** The guards of `restore` and `destroy` for a cluster in a cloud. The journey "cloud" runs them with the real scripts and disks. */
+/** The guards of `restore`, `apply` and `destroy` for a cluster in a cloud. The journey "cloud" runs them with the real scripts and disks. */
 import { once } from 'node:events';
 import { cpSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { createServer } from 'node:net';
@@ -20,6 +20,7 @@ cp machines.txt kvorum.out/toy
 case $1 in
   --list-resources) grep -o 'master-[0-9]' machines.txt ;;
   --destroy-cluster) ./step destroy ;;
+  --only) ./step "$2" ;;
   --lost)
     address=$(awk -v name="$3" '$2 == name { print $4 }' machines.txt)
     mkdir -p "$MASTERS/$address/run"
@@ -147,6 +148,21 @@ describeConformance('a cluster in a cloud whose masters do not answer', restoreN
 
   test('cannot be restored from disks without data', async () => {
     await expectStopped(restore('--from-disk --replace-machines', 'toy\n'), 'Name a snapshot instead', REPLACEMENTS);
+  });
+
+  test.each([
+    ['stopped', 'apply-toy-master-0', ['toy-master-0']],
+    ['running', 'apply-toy-master-0', []],
+    ['stopped', 'apply-toy-network', []],
+  ])('with an only master that is %s, after an interrupted %s, first applies %j', async (status, step, ran) => {
+    toy.edit({ replicas: 1 });
+    toy.write('machines.txt', `master master-0 id-0 ${ADDRESSES[0]} - ${status} s\n`);
+    expect(await toy.kvorum('accept --adopt', env)).toMatchObject({ code: 0 });
+    toy.edit({ cores: 8 });
+    toy.write('kvorum.out/toy/apply.journal', `todo ${step}\n`);
+    await expectStopped(toy.kvorum('apply', env), ran.length > 0 ? 'add --yes' : 'nothing was changed');
+    // This master stays silent, so the checks that follow stop the run.
+    await expectStopped(toy.kvorum('apply --yes', env), 'nothing was changed', ran);
   });
 
   test('is destroyed only if the lock shows that the machines are its own', async () => {

@@ -7,7 +7,7 @@ const { BalancerPrograms, NodeLocalEndpoint } = require('kvorum/balancer');
 const k = require('kvorum/kubeadm');
 const { LoginUser, MachineOs } = require('kvorum/machine');
 
-const { version = '1.34.3', phase, isInCloud } = require(`${process.cwd()}/wish.json`);
+const { version = '1.34.3', phase, isInCloud, replicas = 3, cores = 4 } = require(`${process.cwd()}/wish.json`);
 
 const SSH_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAABAgMEBQYHCAkKCwwNDg8QERITFBUWFxgZGhscHR4f';
 const os = MachineOs.debian({ release: '13' });
@@ -24,7 +24,7 @@ const cloud = () =>
     imageFamily: 'debian-13',
     network: { cidr: '10.0.0.0/16' },
     zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
-    masters: { cores: 4, memory: 8 },
+    masters: { cores, memory: 8 },
     parts: [new LoginUser({ name: 'root', sshAuthorizedKeys: [SSH_KEY] })],
     sshClients: ['10.1.0.0/16'],
     apiClients: ['10.1.0.0/16'],
@@ -32,7 +32,7 @@ const cloud = () =>
 
 const app = new ClusterApp();
 new MultiMasterCluster(app, 'toy', {
-  replicas: 3,
+  replicas,
   distribution: new k.Kubeadm({
     kubernetesVersion: k.KubernetesVersion.of(version),
     phase,

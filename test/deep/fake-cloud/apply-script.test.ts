@@ -85,6 +85,16 @@ describeConformance('apply.sh in the fake cloud', fakeCloudNeeds, () => {
     expect(clone.read(`cdktf.out/stacks/prod-workers/${LOCK}`)).toContain('# from git');
   });
 
+  step('another checkout takes over a machine that the state lacks only with --import', async () => {
+    const { id } = machine('worker-1');
+    await project.run('terraform -chdir=cdktf.out/stacks/prod-workers state rm yandex_compute_instance.worker_1');
+    const { output, changes } = await project.apply('--only prod-workers', 1);
+    expect(output).toContain(`yandex_compute_instance.worker_1 ${id}\n`);
+    expect(changes).toEqual([]);
+    expect((await project.run(/\S+ --import \S+/.exec(output)![0])).changes).toEqual([]);
+    expect(project.machines).toEqual(listMachines());
+  });
+
   step('--check works before the network has the subnet of a new zone', async () => {
     const other = await project.clone('zone', ["'ru-central1-d'", "'ru-central1-b'"]);
     const { output, changes } = await other.apply('--check');
@@ -157,7 +167,11 @@ describeConformance('apply.sh in the fake cloud', fakeCloudNeeds, () => {
     const old = machine('master-1');
     for (const host of MASTERS) await cloud.stopInstance(`prod-${host}`);
     const { changes } = await project.apply('--lost --replace master-1');
-    expect(changes).toEqual(['Delete Instance prod-master-1', 'Create Instance prod-master-1']);
+    expect(changes).toEqual([
+      'Delete Instance prod-master-1',
+      'Create Instance prod-master-1',
+      'Update TargetGroup prod-api',
+    ]);
     expect(machine('master-1').secondaryDisks).toEqual(old.secondaryDisks);
     expect(project.machines).toContain(listMachines()[2]);
   });

@@ -7,6 +7,7 @@ import { transformSync } from 'esbuild';
 import { edit } from '../../docs/tutorial';
 import type { FakeCloud } from '../../judges/fake-cloud';
 import { FOLDER_ID } from '../../judges/fake-cloud';
+import type { Outcome } from '../../judges/run';
 import { must } from '../../judges/run';
 import { SSH_KEY } from '../../machine/cloud-clusters';
 import { checkout } from '../../package/built';
@@ -98,23 +99,29 @@ export class CloudProject {
     const { cloud } = this;
     const start = cloud.world.journal.length;
     writeFileSync(this.mock('steps'), '');
-    const env = {
-      PATH: `${this.mock('')}:${cloud.bin}:${process.env.PATH}`,
-      ...{ WORLD: cloud.worldFile, MOCKS: this.mock(''), UNKNOWN_COMMANDS: this.mock('unknown-commands') },
-      KVORUM_LIMIT: '60',
-    };
-    const outcome = await cloud.run(`exec 2>&1; ${command}`, { cwd: this.folder, env, limit: 1_200_000 });
+    const outcome = await this.start(command);
     if (outcome.code !== code) throw new Error(`exit code ${outcome.code}:\n${outcome.stdout}`);
     assertNoUnknownCommands(this.mock(''));
     const stacks = this.path('cdktf.out/stacks');
     const files = readdirSync(stacks).flatMap((stack) => readdirSync(join(stacks, stack)));
-    expect(files.filter((file) => /\.tfplan$|_override/.test(file))).toEqual([]);
+    expect(files.filter((file) => /\.tfplan$|_override|_lookup/.test(file))).toEqual([]);
 
     const changes = cloud.world.journal.slice(start);
     for (const [, position, step] of [...readFileSync(this.mock('steps'), 'utf8').matchAll(/(\d+) (.*)/g)].reverse()) {
       changes.splice(Number(position) - start, 0, step!);
     }
     return { output: outcome.stdout, changes };
+  }
+
+  /** Like `run`, without its checks. */
+  public start(command: string): Promise<Outcome> {
+    const { cloud } = this;
+    const env = {
+      PATH: `${this.mock('')}:${cloud.bin}:${process.env.PATH}`,
+      ...{ WORLD: cloud.worldFile, MOCKS: this.mock(''), UNKNOWN_COMMANDS: this.mock('unknown-commands') },
+      KVORUM_LIMIT: '600',
+    };
+    return cloud.run(`exec 2>&1; ${command}`, { cwd: this.folder, env, limit: 1_200_000 });
   }
 
   private mock(name: string): string {

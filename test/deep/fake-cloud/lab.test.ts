@@ -39,6 +39,7 @@ describeConformance('the cloud lab', { judges: [...labJudges(), ...FAKE_CLOUD_JU
     const primaryV4AddressSpec = { address, ...(isFront && { oneToOneNatSpec: {} }) };
     await cloud.call('Instance', 'Create', {
       ...{ name, hostname: name, resourcesSpec: { cores: '2' }, metadata: { 'user-data': userData } },
+      zoneId: cloud.world.find('Subnet', subnetId).zoneId,
       bootDiskSpec: { autoDelete: true, diskSpec: {} },
       secondaryDiskSpecs: isFront ? [{ deviceName: 'data', diskId: ids.disk }] : [],
       networkInterfaceSpecs: [{ subnetId, securityGroupIds: [ids.group], primaryV4AddressSpec }],
@@ -64,10 +65,10 @@ describeConformance('the cloud lab', { judges: [...labJudges(), ...FAKE_CLOUD_JU
 
   step('boots machines from their user data', async () => {
     const networkId = await cloud.call('Network', 'Create', {});
-    ids.near = await cloud.call('Subnet', 'Create', { networkId, v4CidrBlocks: ['10.0.0.0/18'] });
-    ids.far = await cloud.call('Subnet', 'Create', { networkId, v4CidrBlocks: ['10.0.128.0/18'] });
+    ids.near = await cloud.call('Subnet', 'Create', { networkId, zoneId: 'near', v4CidrBlocks: ['10.0.0.0/18'] });
+    ids.far = await cloud.call('Subnet', 'Create', { networkId, zoneId: 'far', v4CidrBlocks: ['10.0.128.0/18'] });
     ids.group = await cloud.call('SecurityGroup', 'Create', { networkId });
-    ids.disk = await cloud.call('Disk', 'Create', { name: 'data', size: `${GIGABYTE}` });
+    ids.disk = await cloud.call('Disk', 'Create', { name: 'data', zoneId: 'near', size: `${GIGABYTE}` });
     await allow(22, { cidrBlocks: { v4CidrBlocks: [`${OPERATOR_ADDRESS}/32`] } });
     await createInstance('front', ids.near, '10.0.0.10', true);
     await createInstance('near', ids.near, '10.0.0.11');
@@ -105,7 +106,10 @@ describeConformance('the cloud lab', { judges: [...labJudges(), ...FAKE_CLOUD_JU
   });
 
   step('balances connections among the targets that pass their health check', async () => {
-    const targets = [{ address: '10.0.0.11' }, { address: '10.0.128.10' }];
+    const targets = ['near', 'far'].map((name) => {
+      const { privateAddress: address, subnetId } = cloud.world.instance(name);
+      return { address, subnetId };
+    });
     const targetGroupId = await cloud.call('TargetGroup', 'Create', { targets });
     const id = await cloud.call('NetworkLoadBalancer', 'Create', {
       type: 'EXTERNAL',

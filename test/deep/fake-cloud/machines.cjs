@@ -47,6 +47,11 @@ function ssh() {
   const command = args.at(-1);
   if (command === 'true') return;
   process.stdout.write('\n--- kvorum ---\n');
+  // The lock against other runs lasts until the input ends.
+  if (command.endsWith('sudo -n bash -s; fi')) {
+    process.stdout.write('held\n');
+    return void process.stdin.resume();
+  }
   const input = readFileSync(0, 'utf8');
   const api = /curl .* https:\/\/([\d.]+):6443\/readyz --noproxy \1$/.exec(command)?.[1];
   const seconds = /sudo -n bash -s (\d+)/.exec(command)?.[1];

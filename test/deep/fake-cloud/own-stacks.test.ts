@@ -64,6 +64,8 @@ describeConformance("a cluster between the program's own stacks", fakeCloudNeeds
   afterAll(() => cloud.stop());
 
   it('gets its reserved addresses from one, and passes those of its balancers to another', async () => {
+    // Without apply.sh, a target group is created before its machines.
+    await cloud.allowUnusedTargets();
     const project = new StackProject(cloud, { 'main.ts': PROGRAM });
     await project.kvorum('secrets init secrets');
     await project.synth();

@@ -32,6 +32,8 @@ describeConformance('stacks that the last release applied', fakeCloudNeeds, () =
 
   /** Applies a program with the release, upgrades it, and synthesizes it with the current code. */
   async function update(name: string, secrets?: string): Promise<StackProject> {
+    // Without apply.sh, a target group is created before its machines.
+    await cloud.allowUnusedTargets();
     const project = new StackProject(cloud, readProgram(releasedPath(LAST, 'programs', name)));
     project.useLibrary(await buildLastRelease());
     if (secrets !== undefined) await project.kvorum(`secrets init ${secrets}`);

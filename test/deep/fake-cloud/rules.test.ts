@@ -94,6 +94,24 @@ describeConformance('the fake cloud', fakeCloudNeeds, () => {
     await expect(cloud.resizeDisk('data', 10)).rejects.toThrow('cannot shrink');
   });
 
+  step('accepts only the interface of a machine as a target, and in only one group', async () => {
+    const { subnetId, privateAddress } = first();
+    const create = (address: string) => cloud.call('TargetGroup', 'Create', { targets: [{ subnetId, address }] });
+    await expect(create('10.0.0.99')).rejects.toThrow('no machine has the address');
+    const targetGroupId = await create(privateAddress);
+    await expect(create(privateAddress)).rejects.toThrow('already in use');
+    await cloud.call('TargetGroup', 'Delete', { targetGroupId });
+  });
+
+  step('rejects a second operation on a machine while one runs, and changes nothing if that one fails', async () => {
+    await cloud.holdOperations();
+    await cloud.stopInstance('first');
+    await cloud.releaseOperations();
+    await expect(cloud.deleteInstance('first')).rejects.toThrow('another operation is in progress');
+    await cloud.endOperation(cloud.world.operations[0]!, 'fail');
+    expect([cloud.world.journal.at(-1), first().status]).toEqual(['FAILED Stop Instance first', 'RUNNING']);
+  });
+
   step('does not delete a resource that is in use', async () => {
     const [diskId, subnetId] = [cloud.world.disk('data').id, first().subnetId];
     await expect(cloud.call('Disk', 'Delete', { diskId })).rejects.toThrow('in use by first');

@@ -6,7 +6,7 @@ import type { Outcome } from '../run';
 import { must, run, until } from '../run';
 import type { Judge } from '../shared';
 import { judge } from '../shared';
-import type { Quotas } from './world';
+import type { Operation, Quotas } from './world';
 import { World } from './world';
 
 export const FAKE_CLOUD_JUDGES: readonly Judge[] = ['terraform', 'yandex-provider', 'fake-cloud', 'openssl', 'curl'];
@@ -91,6 +91,35 @@ export class CloudAccount {
   /** Publishes a newer image of every family. */
   public async publishImage(): Promise<void> {
     await this.post('images', {});
+  }
+
+  /** From now on, a target group accepts addresses that no machine has, and keeps that of a deleted machine. */
+  public async allowUnusedTargets(): Promise<void> {
+    await this.post('unused-targets', {});
+  }
+
+  /** From now on, the first operation with each journal entry runs until `endOperation` ends it. */
+  public async holdOperations(): Promise<void> {
+    await this.post('hold', {});
+  }
+
+  /** From now on, new operations finish at once again. */
+  public async releaseOperations(): Promise<void> {
+    await this.post('release', {});
+  }
+
+  public async endOperation({ id }: Operation, end: 'finish' | 'fail'): Promise<void> {
+    await this.post(`operations/${id}/${end}`, {});
+  }
+
+  /** Ends the client's wait, as its timeout would. The operation keeps running. */
+  public async timeOut({ id }: Operation): Promise<void> {
+    await this.post(`operations/${id}/time-out`, {});
+  }
+
+  /** @param name `BUCKET/KEY`. */
+  public async putFile(name: string, content: string): Promise<void> {
+    await this.post('files', { [name]: content });
   }
 
   /** Changes the given quotas. `undefined` removes one. */

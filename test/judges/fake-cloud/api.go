@@ -36,10 +36,14 @@ func (c *cloud) serveAPI(_ any, stream grpc.ServerStream) error {
 	if err := stream.RecvMsg(input); err != nil {
 		return err
 	}
-	call := call{kind: strings.TrimSuffix(string(method.Parent().Name()), "Service"), verb: string(method.Name())}
-	check(json.Unmarshal(must(protojson.Marshal(input)), &call.request))
+	call := call{
+		Package: string(method.ParentFile().Package()),
+		Kind:    strings.TrimSuffix(string(method.Parent().Name()), "Service"),
+		Verb:    string(method.Name()),
+	}
+	check(json.Unmarshal(must(protojson.Marshal(input)), &call.Request))
 
-	answer, err := c.answer(call, string(method.ParentFile().Package()))
+	answer, err := c.answer(call)
 	if err != nil {
 		return err
 	}
@@ -49,21 +53,14 @@ func (c *cloud) serveAPI(_ any, stream grpc.ServerStream) error {
 	return stream.SendMsg(output)
 }
 
-// answer returns the result of a query, or an operation that has already finished.
-func (c *cloud) answer(call call, protoPackage string) (object, error) {
+// answer returns the result of a query, or an operation.
+func (c *cloud) answer(call call) (object, error) {
 	if call.isQuery() {
 		return c.read().query(call)
 	}
-	resource, metadata, err := c.change(call)
+	started, err := c.change(call)
 	if err != nil {
 		return nil, err
 	}
-	// The provider reads no metadata that is specific to another verb.
-	verb := "Update"
-	if call.verb == "Create" || call.verb == "Delete" {
-		verb = call.verb
-	}
-	prefix := "type.googleapis.com/" + protoPackage + "."
-	resource["@type"], metadata["@type"] = prefix+call.kind, prefix+verb+call.kind+"Metadata"
-	return object{"id": "operation", "done": true, "metadata": metadata, "response": resource}, nil
+	return started.message(), nil
 }

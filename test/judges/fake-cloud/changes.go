@@ -12,18 +12,18 @@ import (
 // apply changes a resource. The caller validates the result.
 func (w *world) apply(call call, resource, metadata object) (err error) {
 	switch {
-	case call.verb == "Create":
+	case call.Verb == "Create":
 		w.Resources[resource.text("id")] = resource
-		if call.kind == "Instance" {
+		if call.Kind == "Instance" {
 			w.createInstance(resource)
 		}
-	case call.verb == "Delete":
+	case call.Verb == "Delete":
 		return w.delete(resource)
-	case call.verb == "Update":
-		err = update(resource, call.request)
-	case call.verb == "UpdateRules":
-		metadata["addedRuleIds"] = w.updateRules(resource, call.request)
-	case call.kind == "Instance":
+	case call.Verb == "Update":
+		err = update(resource, call.Request)
+	case call.Verb == "UpdateRules":
+		metadata["addedRuleIds"] = w.updateRules(resource, call.Request)
+	case call.Kind == "Instance":
 		err = w.changeInstance(call, resource)
 	default:
 		err = call.unimplemented()
@@ -61,6 +61,9 @@ func (w *world) delete(resource object) error {
 	id := resource.text("id")
 	delete(w.Resources, id)
 	users := w.findMentions(id)
+	if resource.text("kind") == "Instance" {
+		w.removeTargetsOf(resource)
+	}
 	if reserved := resource.child("externalIpv4Address"); reserved.has("address") {
 		users = append(users, w.findMentions(reserved.text("address"))...)
 	}
@@ -85,7 +88,9 @@ func (w *world) updateRules(group, request object) []any {
 
 func (w *world) addRules(group object, rules []object) (ids []any) {
 	for _, rule := range rules {
-		rule["id"] = w.newID("Rule")
+		if !rule.has("id") {
+			rule["id"] = w.newID("Rule")
+		}
 		group["rules"] = append(group.list("rules"), rule)
 		ids = append(ids, rule["id"])
 	}
@@ -99,7 +104,7 @@ func (w *world) resolveSpecs(resource object) {
 		resource.rename("resourcesSpec", "resources")
 	case "Disk":
 		resource.rename("imageId", "sourceImageId")
-		resource["diskPlacementPolicy"] = resource.child("diskPlacementPolicy")
+		resource["diskPlacementPolicy"], resource["status"] = resource.child("diskPlacementPolicy"), "READY"
 	case "Gateway":
 		resource.rename("sharedEgressGatewaySpec", "sharedEgressGateway")
 	case "Address":

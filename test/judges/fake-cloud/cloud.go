@@ -20,19 +20,19 @@ type cloud struct {
 
 // call is a method of the API, such as Stop of the service for the kind Instance.
 type call struct {
-	kind, verb string
-	request    object
+	Package, Kind, Verb string
+	Request             object
 }
 
 // idField is the name of the field that identifies the resource, such as "instanceId".
-func (c call) idField() string { return strings.ToLower(c.kind[:1]) + c.kind[1:] + "Id" }
+func (c call) idField() string { return strings.ToLower(c.Kind[:1]) + c.Kind[1:] + "Id" }
 
 func (c call) isQuery() bool {
-	return strings.HasPrefix(c.verb, "Get") || strings.HasPrefix(c.verb, "List")
+	return strings.HasPrefix(c.Verb, "Get") || strings.HasPrefix(c.Verb, "List")
 }
 
 func (c call) unimplemented() error {
-	return status.Errorf(codes.Unimplemented, "the fake cloud has no method %s for %s", c.verb, c.kind)
+	return status.Errorf(codes.Unimplemented, "the fake cloud has no method %s for %s", c.Verb, c.Kind)
 }
 
 func (c *cloud) read() *world { return loadWorld(c.file) }
@@ -45,31 +45,56 @@ func (c *cloud) edit(change func(*world)) {
 	w.save(c.file)
 }
 
-// change runs a call that is not a query. It returns the resource, and the metadata of the operation.
-func (c *cloud) change(call call) (resource, metadata object, err error) {
+// change runs a call that is not a query.
+func (c *cloud) change(call call) (*operation, error) {
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	before, after := c.read(), c.read()
-	if call.verb == "Create" {
-		resource = maps.Clone(call.request)
-		resource["id"], resource["kind"], resource["createdAt"] = after.newID(call.kind), call.kind, "2026-01-01T00:00:00Z"
-	} else if resource, err = after.find(call.kind, call.request.text(call.idField())); err != nil {
-		return nil, nil, err
+	// The change edits the request, and a held one is repeated.
+	requested := call
+	requested.Request = call.Request.copy()
+	resource, err := after.find(call.Kind, call.Request.text(call.idField()))
+	if call.Verb == "Create" {
+		resource = maps.Clone(call.Request)
+		resource["id"], resource["kind"], resource["createdAt"] = after.newID(call.Kind), call.Kind, "2026-01-01T00:00:00Z"
+	} else if err != nil {
+		return nil, err
 	}
-	entry := strings.Join(strings.Fields(fmt.Sprintln(call.verb, call.kind, resource.text("name"), call.request.text("updateMask"))), " ")
-	metadata = object{call.idField(): resource["id"]}
+	entry := strings.Join(strings.Fields(fmt.Sprintln(call.Verb, call.Kind, resource.text("name"), call.Request.text("updateMask"))), " ")
+	result := &operation{
+		ID: "operation", Entry: entry, Call: requested, Resource: resource, Metadata: object{call.idField(): resource["id"]}, IsDone: true,
+	}
 
-	if err = after.apply(call, resource, metadata); err == nil {
+	if other := before.runningOn(resource.text("id")); other != nil {
+		err = status.Errorf(codes.FailedPrecondition, "another operation is in progress: %s", other.Entry)
+	} else if err = after.apply(call, resource, result.Metadata); err == nil {
 		err = after.validate(before)
 	}
 	if err != nil {
 		before.Journal = append(before.Journal, "REFUSED "+entry)
 		before.save(c.file)
-		return nil, nil, err
+		return nil, err
 	}
-	after.Journal = append(after.Journal, entry)
+	if after.Held == nil || after.Held[entry] {
+		return result, c.commit(after, result)
+	}
+	if call.Verb != "Create" {
+		// The metadata has the IDs of new rules from the start.
+		if call.Verb == "UpdateRules" {
+			result.Call, before.LastID = call, after.LastID
+		}
+		after = before
+	}
+	after.hold(result)
 	after.save(c.file)
-	return resource, metadata, c.runHook(call.verb, call.kind, resource.text("id"))
+	return result, nil
+}
+
+// commit saves the world after an operation that has succeeded.
+func (c *cloud) commit(w *world, done *operation) error {
+	w.Journal = append(w.Journal, done.Entry)
+	w.save(c.file)
+	return c.runHook(done.Call.Verb, done.Call.Kind, done.Resource.text("id"))
 }
 
 func (c *cloud) runHook(event ...string) error {

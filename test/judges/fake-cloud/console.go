@@ -9,14 +9,14 @@ import (
 func (c *cloud) newConsole() http.Handler {
 	console := http.NewServeMux()
 	console.HandleFunc("POST /call/{kind}/{verb}", func(out http.ResponseWriter, in *http.Request) {
-		call := call{kind: in.PathValue("kind"), verb: in.PathValue("verb")}
-		if !readBody(out, in, &call.request) {
+		call := call{Kind: in.PathValue("kind"), Verb: in.PathValue("verb")}
+		if !readBody(out, in, &call.Request) {
 			return
 		}
-		if resource, _, err := c.change(call); err != nil {
+		if started, err := c.change(call); err != nil {
 			http.Error(out, err.Error(), http.StatusConflict)
 		} else {
-			_, _ = out.Write([]byte(resource.text("id")))
+			_, _ = out.Write([]byte(started.Resource.text("id")))
 		}
 	})
 	console.HandleFunc("POST /quotas", func(out http.ResponseWriter, in *http.Request) {
@@ -27,6 +27,33 @@ func (c *cloud) newConsole() http.Handler {
 	})
 	console.HandleFunc("POST /images", func(http.ResponseWriter, *http.Request) {
 		c.edit(func(w *world) { w.ImageVersion++ })
+	})
+	console.HandleFunc("POST /files", func(out http.ResponseWriter, in *http.Request) {
+		var files map[string]string
+		if readBody(out, in, &files) {
+			c.edit(func(w *world) {
+				for name, content := range files {
+					w.Files[name] = []byte(content)
+				}
+			})
+		}
+	})
+	console.HandleFunc("POST /unused-targets", func(http.ResponseWriter, *http.Request) {
+		c.edit(func(w *world) { w.AllowsUnusedTargets = true })
+	})
+	console.HandleFunc("POST /hold", func(http.ResponseWriter, *http.Request) {
+		c.edit(func(w *world) { w.Held = map[string]bool{} })
+	})
+	console.HandleFunc("POST /release", func(http.ResponseWriter, *http.Request) {
+		c.edit(func(w *world) { w.Held = nil })
+	})
+	console.HandleFunc("POST /operations/{id}/time-out", func(_ http.ResponseWriter, in *http.Request) {
+		c.edit(func(w *world) { w.Operations[in.PathValue("id")].IsLate = true })
+	})
+	console.HandleFunc("POST /operations/{id}/{end}", func(out http.ResponseWriter, in *http.Request) {
+		if err := c.endOperation(in.PathValue("id"), in.PathValue("end") == "finish"); err != nil {
+			http.Error(out, err.Error(), http.StatusConflict)
+		}
 	})
 	return console
 }

@@ -95,8 +95,8 @@ func (w *world) newNat(spec object) object {
 
 // changeInstance runs the methods that only instances have.
 func (w *world) changeInstance(call call, instance object) error {
-	request, nat := call.request, natOf(instance)
-	switch call.verb {
+	request, nat := call.Request, natOf(instance)
+	switch call.Verb {
 	case "Stop":
 		instance["status"] = stopped
 		if nat["dynamic"] == true {

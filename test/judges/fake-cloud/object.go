@@ -1,6 +1,9 @@
 package main
 
-import "strconv"
+import (
+	"encoding/json"
+	"strconv"
+)
 
 // object is a request or a resource, in the JSON form of its protobuf message. The rules therefore need no generated types.
 type object map[string]any
@@ -55,4 +58,10 @@ func (o object) rename(from, to string) {
 	if value := o.take(from); value != nil {
 		o[to] = value
 	}
+}
+
+// copy shares nothing with the original.
+func (o object) copy() (result object) {
+	check(json.Unmarshal(must(json.Marshal(o)), &result))
+	return result
 }

@@ -3,25 +3,41 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 func (w *world) query(call call) (object, error) {
-	switch call.kind {
+	switch call.Kind {
 	case "ApiEndpoint":
 		return listEndpoints(), nil
 	case "Image":
-		return w.findImage(call.request), nil
+		return w.findImage(call.Request), nil
+	case "Operation":
+		return w.findOperation(call.Request.text("operationId"))
 	}
-	if call.verb != "Get" && call.verb != "ListSubnets" {
+	if call.Verb == "List" {
+		return w.listByName(call), nil
+	}
+	if call.Verb != "Get" && call.Verb != "ListSubnets" {
 		return nil, call.unimplemented()
 	}
-	id := call.request.text(call.idField())
-	resource, err := w.find(call.kind, id)
-	if call.verb == "ListSubnets" {
+	id := call.Request.text(call.idField())
+	resource, err := w.find(call.Kind, id)
+	if call.Verb == "ListSubnets" {
 		isElsewhere := func(subnet object) bool { return subnet.text("networkId") != id }
 		return object{"subnets": slices.DeleteFunc(w.all("Subnet"), isElsewhere)}, err
 	}
+	w.showStatus(resource)
 	return resource, err
+}
+
+// listByName answers the only listing that the provider asks for. The field of the answer is named after the kind.
+func (w *world) listByName(call call) object {
+	found := slices.DeleteFunc(w.all(call.Kind), func(resource object) bool {
+		return resource["folderId"] != call.Request["folderId"] ||
+			strings.ReplaceAll(call.Request.text("filter"), " ", "") != fmt.Sprintf("name=%q", resource.text("name"))
+	})
+	return object{strings.TrimSuffix(call.idField(), "Id") + "s": found}
 }
 
 func listEndpoints() object {

@@ -15,6 +15,11 @@ func (w *world) validate(before *world) error {
 			return err
 		}
 	}
+	for _, group := range w.all("TargetGroup") {
+		if err := w.validateTargets(group); err != nil {
+			return err
+		}
+	}
 	if err := w.validateClaims(); err != nil {
 		return err
 	}
@@ -73,6 +78,10 @@ func (w *world) claimsOf(resource object) (claims []string) {
 	switch resource.text("kind") {
 	case "Subnet":
 		claim("the range %s in the network %s", rangeOf(resource), resource["networkId"])
+	case "TargetGroup":
+		for _, target := range resource.children("targets") {
+			claim("the target %s in the subnet %s", target["address"], target["subnetId"])
+		}
 	case "Instance":
 		network := w.Resources[interfaceOf(resource).text("subnetId")].text("networkId")
 		claim("the host name %s in the network %s", resource["hostname"], network)

@@ -20,6 +20,12 @@ type world struct {
 	Files map[string][]byte `json:"files"`
 	// Each change in order, such as "Stop Instance prod-master-0".
 	Journal []string `json:"journal"`
+	// The operations that are held, or have been, by ID.
+	Operations map[string]*operation `json:"operations"`
+	// Unless this is nil, the first operation with each journal entry is held, and noted here.
+	Held map[string]bool `json:"held"`
+	// Whether a target needs no machine, and outlives it.
+	AllowsUnusedTargets bool `json:"allowsUnusedTargets"`
 	// A missing quota is unlimited.
 	Quotas        map[string]int64 `json:"quotas"`
 	ImageVersion  int              `json:"imageVersion"`
@@ -28,7 +34,10 @@ type world struct {
 }
 
 func loadWorld(file string) *world {
-	w := &world{Resources: map[string]object{}, Files: map[string][]byte{}, Journal: []string{}, Quotas: map[string]int64{}}
+	w := &world{
+		Resources: map[string]object{}, Files: map[string][]byte{}, Journal: []string{}, Quotas: map[string]int64{},
+		Operations: map[string]*operation{},
+	}
 	content, err := os.ReadFile(file)
 	if !os.IsNotExist(err) {
 		check(json.Unmarshal(must(content, err), w))

@@ -44,6 +44,13 @@ export type Quotas = Readonly<
   Partial<Record<'machines' | 'runningMachines' | 'cores' | 'memory' | 'disks' | 'ssd', number>>
 >;
 
+/** An operation that runs until a test ends it. */
+export interface Operation {
+  readonly id: string;
+  /** As in the journal. */
+  readonly entry: string;
+}
+
 export class World {
   /** Each change in order, such as `Stop Instance prod-master-0` or `REFUSED Update Instance prod-master-0 resourcesSpec`. */
   public readonly journal: readonly string[];
@@ -52,6 +59,8 @@ export class World {
   /** The content of the files in Object Storage, by `BUCKET/KEY`. */
   public readonly files: Readonly<Record<string, string>>;
   public readonly quotas: Quotas;
+  /** Those that are held. */
+  public readonly operations: readonly Operation[];
 
   public constructor(file: string) {
     const saved = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
@@ -60,6 +69,9 @@ export class World {
     this.resources = Object.values<Resource>(saved.resources ?? {}).sort((a, b) => serialOf(a) - serialOf(b));
     this.files = Object.fromEntries(files.map(([name, content]) => [name, Buffer.from(content, 'base64').toString()]));
     this.quotas = saved.quotas ?? {};
+    this.operations = Object.values<Operation & { isDone: boolean }>(saved.operations ?? {}).filter(
+      ({ isDone }) => !isDone,
+    );
   }
 
   public get instances(): readonly Instance[] {

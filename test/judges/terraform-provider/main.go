@@ -9,6 +9,7 @@
 // KVORUM_TERRAFORM_JOURNAL names gets two lines of JSON a change, one when it begins and one when it ends. A machine that is made,
 // stopped or deleted is down for KVORUM_TERRAFORM_DOWNTIME, such as 300ms: so two that are down at once are seen together.
 // A resource with the name KVORUM_TERRAFORM_GONE is no longer there, as if somebody had deleted it in the cloud's console.
+// A data source finds a resource by its name only if KVORUM_TERRAFORM_EXISTING has that name among its words.
 package main
 
 import (
@@ -16,6 +17,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6/tf6server"
@@ -27,6 +29,7 @@ func main() {
 		os.Exit(2)
 	}
 	served := &provider{journal: os.Getenv("KVORUM_TERRAFORM_JOURNAL"), gone: os.Getenv("KVORUM_TERRAFORM_GONE")}
+	served.existing = strings.Fields(os.Getenv("KVORUM_TERRAFORM_EXISTING"))
 	var schemas struct {
 		Providers map[string]struct {
 			Provider    schema            `json:"provider"`

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"github.com/hashicorp/terraform-plugin-go/tfprotov6"
 	"github.com/hashicorp/terraform-plugin-go/tftypes"
@@ -20,6 +21,8 @@ type provider struct {
 	journal                string
 	// What somebody has deleted outside of Terraform.
 	gone string
+	// The names that data sources find.
+	existing []string
 	// The provider's folder, which a resource gets unless it names its own.
 	folder string
 }
@@ -107,6 +110,9 @@ func (p *provider) ReadResource(_ context.Context, request *tfprotov6.ReadResour
 func (p *provider) ReadDataSource(_ context.Context, request *tfprotov6.ReadDataSourceRequest) (*tfprotov6.ReadDataSourceResponse, error) {
 	s := p.dataSources[request.TypeName]
 	config := unpack(s, request.Config)
+	if name := text(config, "name"); name != "" && !slices.Contains(p.existing, name) {
+		return &tfprotov6.ReadDataSourceResponse{Diagnostics: []*tfprotov6.Diagnostic{failure("Not found", name)}}, nil
+	}
 	state := p.known(s, unknown(s, config), request.TypeName+config.String())
 	return &tfprotov6.ReadDataSourceResponse{State: pack(s, state)}, nil
 }

@@ -39,6 +39,7 @@ import { describePreparations } from './preparation';
 import { findRejectedObjects } from './rejected-objects';
 import { findCaDelivery } from './renewed-ca';
 import { rejectStaleLock } from './stale-lock';
+import { startOnlyMaster } from './stopped-master';
 import { findRollback, findUnfinishedElsewhere, rejectAbandonedRuns } from './unfinished-changes';
 
 /** A change that has passed the checks, and has been shown. */
@@ -64,7 +65,7 @@ export interface ReviewedChange {
 
 /**
  * Compares the lock and the program with the running cluster, and prints what the run would change. It changes nothing
- * in the cluster, except for security rules that keep the operator out.
+ * in the cluster, except for security rules that keep the operator out, and an only master that is stopped.
  *
  * @throws CommandError if the lock is stale or belongs to another cluster, or a check fails.
  */
@@ -72,6 +73,7 @@ export async function reviewChange(run: ApplyRun, checks: PlatformChecks): Promi
   const { cluster, log } = run;
   rejectAbandonedRuns(cluster);
   await openClosedAccess(run);
+  await startOnlyMaster(run);
   const planned = schedule(cluster, run.selection);
   const isIdle = allTasks(planned).length === 0;
   const problems = isIdle ? [] : await accessProblems(run, planned);

@@ -2,6 +2,7 @@ import type { CloudCommands } from '../../../topology/cluster-step';
 import { CommandError } from '../../system/errors';
 import type { ApplyRun } from '../apply-run';
 import { cloudCommand } from './cloud-commands';
+import type { CommandLine } from './command-line';
 import { formatCommand } from './command-line';
 import { lastLines, runCommand } from './run-command';
 
@@ -10,12 +11,12 @@ import { lastLines, runCommand } from './run-command';
  *
  * @throws CommandError if it fails.
  */
-export async function runCloudCommand(
-  { cluster, log, locks, options }: ApplyRun,
-  name: keyof CloudCommands,
-  ...args: readonly string[]
-): Promise<void> {
-  const command = { words: [...cloudCommand(cluster, name).words, ...args] };
+export function runCloudCommand(run: ApplyRun, name: keyof CloudCommands, ...args: readonly string[]): Promise<void> {
+  return runInCloud(run, { words: [...cloudCommand(run.cluster, name).words, ...args] });
+}
+
+/** Like `runCloudCommand`, for any command of the infrastructure's script. */
+export async function runInCloud({ log, locks, options }: ApplyRun, command: CommandLine): Promise<void> {
   log.write(`$ ${formatCommand(command)}\n`);
   const outcome = await log.during('waiting for the cloud', [], () =>
     runCommand(command, { echo: log, keepsOpen: locks.connections }),

@@ -7,6 +7,7 @@
 #   apply.sh --refresh        only saves the current addresses of the machines in machines.txt, for the other scripts
 #   apply.sh --check          refreshes them, and shows what would change in the first stack
 #   apply.sh --open-access    applies only the security rules, for example while SSH is closed
+#   apply.sh --import NAME    applies one stack, after it has added to its state what a killed run in another checkout has created
 #   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #            --lost           with --replace: the master is not a running etcd member, so the others need not be ready
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
@@ -52,7 +53,7 @@ folder=${KVORUM_STACKS:-${project}cdktf.out/stacks}
 tf=${TF:-terraform}
 ca=${KVORUM_CA:-$here/ca.crt}
 limit=${KVORUM_LIMIT:-$((${KVORUM_WAIT:-0} > 900 ? KVORUM_WAIT : 900))}
-only='' replace='' is_lost='' destroy='' erase='' created='' planned=''
+only='' replace='' is_lost='' destroy='' erase='' imports='' created='' planned=''
 mode=apply
 words=$*
 
@@ -401,7 +402,7 @@ provider_lock=.terraform.lock.hcl
 # clean_up: removes plans, which contain keys, and overrides, which allow destroying a machine.
 clean_up() {
   local row
-  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/"{"$plan","$refresh_plan","$override"}; done
+  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/"{"$plan","$refresh_plan","$override","$lookup_file"}; done
 }
 
 # lock_stacks: two runs could take two masters down. Terraform inherits the locked descriptor, so even if this script is killed,
@@ -431,6 +432,10 @@ lock_stacks() {
 in_stack() {
   local id=$1
   shift
+  # Since 1.11.2, Terraform sends checksums despite this setting. A storage that is only compatible with S3 may reject them.
+  if grep -qs '"skip_s3_checksum": true' "$folder/$id/cdk.tf.json"; then
+    local -x AWS_REQUEST_CHECKSUM_CALCULATION=when_required AWS_RESPONSE_CHECKSUM_VALIDATION=when_required
+  fi
   "$tf" -chdir="$folder/$id" "$@"
 }
 
@@ -463,7 +468,7 @@ make_plan() {
   local id=$1
   shift
   planned=yes
-  in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
+  in_locked_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
 }
 
 # plan_stack OPTION...: plans the current stack, and sets has_changes.
@@ -484,16 +489,18 @@ plan_stack() {
 apply_plan() {
   local status=0 before
   before=$(list_public_addresses)
-  in_stack "$id" apply -input=false -no-color -parallelism="${1:-10}" "$plan" || status=$?
+  note_creations
+  in_locked_stack "$id" apply -input=false -no-color -parallelism="${1:-10}" "$plan" || status=$?
   rm -f "$folder/$id/$plan"
   if [ "$status" != 0 ]; then
     (refresh_stack) || true
     fail "the cloud has not applied $id: see the error above. Nothing after it was changed.$(describe_stopped "$hosts")"
   fi
+  rm -f "$folder/$id/$unfinished"
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
   save_machines
   if [[ -n $before && $(list_public_addresses) != "$before" && $address != - && -z $replace$erase && $mode = apply ]]; then
-    in_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
+    in_locked_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || true
     echo 'The outputs above are from before the restart.'
     list_public_addresses | sed 's/ / now has the public address /'
   fi
@@ -569,6 +576,7 @@ require_other_stacks() {
 open_access() {
   local targets
   prepare_stack
+  recover_stack
   plan_stack > /dev/null
   read_plan
   read -ra targets <<< "$(list_changes '"(create|update|delete)"' yandex_vpc_security_group_rule | sed 's/^\([^"]*\)".*/-target=\1/' | tr '\n' ' ')"
@@ -615,12 +623,16 @@ prepare_stack() {
   require_own_state
   require_kept_state
   require_assumed_zones
+  free_own_lock
+  if [ -n "$(list_tainted)" ]; then tainted_stacks+=" $id"; fi
 }
 
-# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the
-# network, and the lock has an identity once the cluster has run.
+# has_run: the lock has an identity once the cluster has run.
+has_run() { grep -qs '^identity ' "$here/runbooks/identity.txt"; }
+
+# require_kept_state: with an empty state, Terraform would create a second cluster next to the running one. The first stack has the network.
 require_kept_state() {
-  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && grep -qs '^identity ' "$here/runbooks/identity.txt" || return 0
+  [[ -z $resources && $mode = apply && $id = "${stacks[0]%% *}" ]] && has_run || return 0
   fail "the lock says that $cluster is running, but the state of $id is empty. Nothing was changed. Restore the state, or correct its" \
     "backend or \`terraformOutdir\`. If the cluster is gone, run: kvorum accept --forget $cluster"
 }
@@ -649,7 +661,9 @@ require_current_stacks() {
 # this program. An earlier program may have added resources of any name to a stack, so one of the cluster's is proof enough.
 require_own_state() {
   local named example
-  named=$(grep -E '^(yandex_compute_instance|yandex_compute_disk|yandex_vpc_network|yandex_vpc_security_group) ' <<< "$resources") || return 0
+  # The cloud has not told the folder of a resource whose creation was interrupted.
+  named=$(sed -nE "s/\"folder_id\":null/\"folder_id\":\"$cloud_folder\"/; /^(yandex_compute_instance|yandex_compute_disk|yandex_vpc_network|yandex_vpc_security_group) /p" <<< "$resources")
+  [ -n "$named" ] || return 0
   # With -q, the second grep would break the pipe of a large state.
   if grep -E "\"name\":\"($name_pattern)\"" <<< "$named" | grep -F "\"folder_id\":\"$cloud_folder${cloud_folder:+\"}" > /dev/null; then return; fi
   example=$(sed -n '1s/^\([^ ]*\) \([^ ]*\) .*"folder_id":"\([^"]*\)".*/\1.\2 in the folder \3/p' <<< "$named")
@@ -660,7 +674,7 @@ require_own_state() {
 # refresh_stack: saves the machines of the current stack as the cloud has them now. It does not write the state, so it needs no lock.
 refresh_stack() {
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
-  if grep -q '^yandex_compute_instance ' <<< "$resources"; then
+  if grep -qE '^(yandex_compute_instance|yandex_compute_disk) ' <<< "$resources"; then
     planned=yes
     in_stack "$id" plan -input=false -no-color -refresh-only -lock=false -out="$refresh_plan" > /dev/null || fail "$id cannot be refreshed"
     resources=$(read_prior_state "$refresh_plan") || fail "the plan of $id cannot be read"
@@ -710,10 +724,11 @@ save_machines() {
 list_saved_machines() { [ ! -e "$here/machines.txt" ] || awk -v id="$id" '$NF == id && $1 != "api"' "$here/machines.txt"; }
 list_public_addresses() { list_saved_machines | awk '$5 != "-" { print $2, $5 }'; }
 
-# describe_stopped HOSTS: prints a line, after a line break, for each of these hosts whose machine is stopped.
+# describe_stopped HOSTS: prints a line, after a line break, for each of these hosts whose machine is stopped, or has failed.
 describe_stopped() {
   [ ! -e "$here/machines.txt" ] || awk -v hosts=" $1 " '
     index(hosts, " " $2 " ") && $6 == "stopped" { printf "\nThe machine of %s is stopped. To start it, run: yc compute instance start --id %s", $2, $3 }
+    index(hosts, " " $2 " ") && $6 == "error" { printf "\nThe machine of %s has failed. To recreate it, run: apply.sh --replace %s", $2, $2 }
   ' "$here/machines.txt"
 }
 
@@ -722,6 +737,210 @@ reject_stopped() {
   local stopped
   stopped=$(describe_stopped "$1")
   [ -z "$stopped" ] || fail "$2.$stopped"$'\nThen run this again.'
+}
+
+# --- the lock of a state
+
+# The times at which commands that lock the state have started. It outlives a command only if that is killed.
+locking=kvorum-locking.txt
+
+note_locking() { printf '%(%s)T\n' -1 >> "$folder/$1/$locking"; }
+
+# in_locked_stack ID ARGUMENT...: like in_stack, for a command that locks the state.
+in_locked_stack() (
+  # Terraform frees its lock after these signals.
+  trap : INT TERM
+  local status=0
+  note_locking "$1"
+  in_stack "$@" || status=$?
+  ((status > 128)) || rm -f "$folder/$1/$locking"
+  return "$status"
+)
+
+# free_own_lock: frees the lock that a killed run in this checkout has left on the current stack. lock_stacks has shown that this run has
+# exited. Terraform tells nobody the ID of its lock, so the lock is recognized by its owner and its time.
+free_own_lock() {
+  local starts start answer lock owner time
+  [ -e "$folder/$id/$locking" ] || return 0
+  starts=$(< "$folder/$id/$locking")
+  note_locking "$id"
+  # This changes nothing, and describes the lock that is in its way.
+  if ! answer=$(in_stack "$id" untaint -no-color -allow-missing terraform_data.kvorum 2>&1); then
+    lock=$(awk '$1 == "ID:" { print $2; exit }' <<< "$answer")
+    owner=$(awk '$1 == "Who:" { print $2; exit }' <<< "$answer")
+    time=$(awk '$1 == "Created:" { print $2, substr($3, 1, 8); exit }' <<< "$answer")
+    [ -n "$lock" ] || return 0
+    for start in $starts; do
+      [[ $owner = "$(id -un)@$(uname -n)" && ! $time < $(format_time "$start") && $time < $(format_time $((start + 60))) ]] || continue
+      in_stack "$id" force-unlock -force "$lock" > /dev/null || fail "a killed run has left the lock $lock on $id, and it cannot be freed"
+      echo "A killed run has left a lock on the state of $id. It is freed." >&2
+      break
+    done
+  fi
+  rm -f "$folder/$id/$locking"
+}
+
+format_time() { TZ=UTC printf '%(%F %T)T' "$1"; }
+
+# --- interrupted runs
+
+# One line for each of the cluster's resources: its stack, its address, and how to find it in the cloud. That is the type of a data
+# source, its name, and a template for the ID.
+# shellcheck disable=SC2016 # Terraform fills in the templates
+lookups='prod-network yandex_vpc_network.prod yandex_vpc_network prod ${self.id}
+prod-network yandex_vpc_gateway.prod yandex_vpc_gateway prod ${self.id}
+prod-network yandex_vpc_route_table.prod yandex_vpc_route_table prod ${self.id}
+prod-network yandex_vpc_subnet.prod_ru_central1_a yandex_vpc_subnet prod-ru-central1-a ${self.id}
+prod-network yandex_vpc_subnet.prod_ru_central1_d yandex_vpc_subnet prod-ru-central1-d ${self.id}
+prod-network yandex_vpc_subnet.prod_ru_central1_e yandex_vpc_subnet prod-ru-central1-e ${self.id}
+prod-network yandex_vpc_security_group.prod_masters yandex_vpc_security_group prod-masters ${self.id}
+prod-network yandex_vpc_security_group_rule.prod_masters_egress_everybody yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.egress : rule.id if rule.description == "everybody"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_same_group yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "same-group"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_ssh yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "ssh"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_workers_api yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "workers-api"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_workers_kubelet yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "workers-kubelet"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_workers_icmp yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "workers-icmp"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_workers_pods_8472 yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "workers-pods-8472"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_api yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "api"][0]}
+prod-network yandex_vpc_security_group_rule.prod_masters_ingress_health_checks yandex_vpc_security_group prod-masters ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "health-checks"][0]}
+prod-network yandex_vpc_security_group.prod_workers yandex_vpc_security_group prod-workers ${self.id}
+prod-network yandex_vpc_security_group_rule.prod_workers_egress_everybody yandex_vpc_security_group prod-workers ${self.id}:${[for rule in self.egress : rule.id if rule.description == "everybody"][0]}
+prod-network yandex_vpc_security_group_rule.prod_workers_ingress_same_group yandex_vpc_security_group prod-workers ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "same-group"][0]}
+prod-network yandex_vpc_security_group_rule.prod_workers_ingress_ssh yandex_vpc_security_group prod-workers ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "ssh"][0]}
+prod-network yandex_vpc_security_group_rule.prod_workers_ingress_masters yandex_vpc_security_group prod-workers ${self.id}:${[for rule in self.ingress : rule.id if rule.description == "masters"][0]}
+prod-network yandex_lb_target_group.prod_api yandex_lb_target_group prod-api ${self.id}
+prod-network yandex_lb_network_load_balancer.prod_api yandex_lb_network_load_balancer prod-api ${self.id}
+prod-network yandex_compute_placement_group.prod_masters yandex_compute_placement_group prod-masters ${self.id}
+prod-master-0 yandex_compute_disk.master_0_etcd yandex_compute_disk prod-master-0-etcd ${self.id}
+prod-master-0 yandex_compute_instance.master_0 yandex_compute_instance prod-master-0 ${self.id}
+prod-master-1 yandex_compute_disk.master_1_etcd yandex_compute_disk prod-master-1-etcd ${self.id}
+prod-master-1 yandex_compute_instance.master_1 yandex_compute_instance prod-master-1 ${self.id}
+prod-master-2 yandex_compute_disk.master_2_etcd yandex_compute_disk prod-master-2-etcd ${self.id}
+prod-master-2 yandex_compute_instance.master_2 yandex_compute_instance prod-master-2 ${self.id}
+prod-workers yandex_compute_instance.worker_0 yandex_compute_instance prod-worker-0 ${self.id}
+prod-workers yandex_compute_instance.worker_1 yandex_compute_instance prod-worker-1 ${self.id}
+prod-workers yandex_compute_instance.worker_2 yandex_compute_instance prod-worker-2 ${self.id}'
+# Exists from the start of an apply until its success. It lists the resources that the apply creates, and that did not exist before.
+unfinished=kvorum-unfinished.txt
+lookup_file=kvorum_lookup.tf
+# The stacks in which prepare_stack has found a tainted resource.
+tainted_stacks=''
+BUSY='creating|provisioning|starting|stopping|restarting|updating|deleting'
+
+list_tainted() { awk '/"instances":\[\{"status":"tainted"/ { print $1 "." $2 }' <<< "$resources"; }
+list_creations() { list_changes '"create"|"delete","create"' | cut -d '"' -f 1 || true; }
+
+# find_strays ADDRESSES: prints the address and the ID of those that the cloud has, and the state of the current stack does not.
+find_strays() {
+  local targets found state resource cloud_id
+  planned=yes
+  awk -v id="$id" -v wanted=" ${1//$'\n'/ } " '$1 == id && index(wanted, " " $2 " ") {
+    template = $0
+    sub(/^[^ ]+ [^ ]+ [^ ]+ [^ ]+ /, "", template)
+    printf "data \"%s\" \"kvorum_%d\" {\n  name = \"%s\"\n  lifecycle {\n    postcondition {\n", $3, NR, $4
+    printf "      condition = self.id == \"\"\n      error_message = \"kvorum found %s %s\"\n    }\n  }\n}\n", $2, template
+  }' <<< "$lookups" > "$folder/$id/$lookup_file"
+  mapfile -t targets < <(awk -F '"' '/^data / { print "-target=data." $2 "." $4 }' "$folder/$id/$lookup_file")
+  # A missing resource fails the plan, which then has no outputs. So those that exist are reported as errors, too.
+  [ ${#targets[@]} = 0 ] || found=$(in_stack "$id" plan -input=false -json -lock=false "${targets[@]}" |
+    sed -n 's/.*"detail":"kvorum found \([^"]*\)".*/\1/p' | sort) || true
+  rm -f "$folder/$id/$lookup_file"
+  [ -n "${found-}" ] || return 0
+  state=$(in_stack "$id" state pull) || fail "the state of $id cannot be read"
+  while read -r resource cloud_id; do
+    [[ $state = *"\"id\": \"${cloud_id#*:}\""* ]] || echo "$resource $cloud_id"
+  done <<< "$found"
+}
+
+# note_creations: runs before an apply. Terraform may be killed before it has saved what it has created. The next run takes that over,
+# so it must be certain that it was not there before.
+note_creations() {
+  local changes creations strays
+  read_plan
+  creations=$(list_creations)
+  strays=$(find_strays "$creations") || exit
+  [ -z "$strays" ] || fail "the cloud already has these resources, but the state of $id does not:"$'\n'"$strays"$'\n'"Nothing was" \
+    "changed in $id. If an interrupted run in another checkout has created them, run: $0 --import $id"$'\n'"If they belong to" \
+    'another cluster, give this one another name or folder. Delete what a former cluster or a retired master has left'
+  echo "$creations" >> "$folder/$id/$unfinished"
+}
+
+# recover_stack: makes the state of the current stack match what an interrupted run has done in the cloud. It deletes nothing there.
+recover_stack() {
+  local resource
+  [[ -e $folder/$id/$unfinished || "$tainted_stacks " = *" $id "* || -n $imports || $(list_saved_machines) =~ \ (stopped|$BUSY)\  ]] || return 0
+  resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  # Terraform would replace what it has stopped waiting for. That may have started since, and have data.
+  for resource in $(list_tainted); do
+    in_locked_stack "$id" untaint -no-color "$resource" > /dev/null || fail "$resource cannot be untainted in $id"
+    echo "An earlier run has not seen the creation of $resource finish. It is kept."
+  done
+  import_strays
+  wait_for_operations
+  rm -f "$folder/$id/$unfinished"
+  if [[ $mode = apply && -z $replace$erase ]]; then finish_restarts; fi
+}
+
+import_strays() {
+  local has_changes changes creations='' strays resource cloud_id
+  if [ -n "$imports" ]; then
+    plan_stack > /dev/null
+    read_plan
+    creations=$(list_creations)
+  elif [ -e "$folder/$id/$unfinished" ]; then
+    creations=$(< "$folder/$id/$unfinished")
+  fi
+  strays=$(find_strays "$creations") || exit
+  [ -n "$strays" ] || return 0
+  while read -r resource cloud_id; do
+    # Its name was free for the new one, so the one in the state is gone.
+    if grep -q "^${resource/./ } " <<< "$resources"; then
+      in_locked_stack "$id" state rm "$resource" > /dev/null || fail "the former $resource cannot be removed from the state of $id"
+    fi
+    in_locked_stack "$id" import -input=false -no-color "$resource" "$cloud_id" > /dev/null || fail "$resource ($cloud_id) cannot be imported into $id"
+    echo "An earlier run has created $resource ($cloud_id). It is added to the state."
+  done <<< "$strays"
+}
+
+# is_settled: whether the cloud has finished with the machines and disks of the current stack. Otherwise sets `busy`.
+is_settled() {
+  refresh_stack
+  busy=$(awk "/^(yandex_compute_instance|yandex_compute_disk) .*\"status\":\"($BUSY)\"/"' { printf " %s.%s", $1, $2 }' <<< "$resources")
+  [ -z "$busy" ]
+}
+
+wait_for_operations() {
+  local busy
+  is_settled && return
+  echo "waiting for the cloud to finish with$busy"
+  with_progress 'the cloud' poll is_settled || fail "the cloud has not finished with$busy for $limit s. Check its operations, and run this again"
+}
+
+# plans_stop HOST OPTION...: whether a plan for only its machine stops it, and destroys nothing.
+plans_stop() {
+  local has_changes changes
+  plan_stack "-target=yandex_compute_instance.${1//-/_}" "${@:2}" > /dev/null
+  read_plan
+  [ "$(list_machines stops)" = "$1 " ] && ! plans "$DELETION"
+}
+
+# finish_restarts: the provider stops a machine, changes it, and starts it. If only the start is missing, a plan has nothing to do. But
+# the state still has the old values, so a plan without a refresh repeats all three.
+finish_restarts() {
+  local host
+  for host in $(list_saved_machines | awk '$6 == "stopped" { print $2 }'); do
+    if plans_stop "$host" || ! plans_stop "$host" -refresh=false; then continue; fi
+    echo "An earlier run has left $host stopped. It is started."
+    apply_plan 1
+    if [ "$address" != - ] && has_run; then wait_for "$address" "$host was started"; fi
+  done
+}
+
+# can_show_plan: a run that only plans repairs nothing, and Terraform refuses a plan that replaces a protected resource.
+can_show_plan() {
+  [[ -e $folder/$id/$unfinished || "$tainted_stacks " = *" $id "* ]] || return 0
+  echo "An earlier run has not finished $id. The next one keeps what that has created."
+  [[ "$tainted_stacks " != *" $id "* || $id = "${stacks[0]%% *}" ]]
 }
 
 # --- masters
@@ -836,6 +1055,8 @@ apply_master() {
   # A machine that waits for hosts/apply.sh has no API server, and creating one does not affect etcd.
   if [[ $joins_at_boot = no && -n $is_new ]]; then apply_plan && return; fi
   if [ "$joins_at_boot" = yes ] || is_ready "$address"; then was_ready=yes; fi
+  # The provider also starts a machine that an interrupted run has stopped.
+  if [[ -n $(describe_stopped "$hosts") && -n $(list_machines stops) ]] && has_run; then was_ready=yes; fi
   wait_for_others
   apply_plan
   [ -z "$was_ready" ] || wait_for "$address" "$id was applied"
@@ -937,6 +1158,7 @@ apply_other_stack() {
     read_plan
     if plans '"create"\]' yandex_compute_instance; then created=yes; fi
     confirm_destruction "$(list_machines destroys)"
+    if [[ -n $target_groups && $id = "${stacks[0]%% *}" ]]; then limit_targets; fi
     stopping=$(list_machines stops)
   fi
   if [ -n "$stopping" ] && can_drain "$stopping"; then
@@ -1067,6 +1289,80 @@ finish_earlier_stops() {
   done
 }
 
+# --- the targets of load balancers
+#
+# A target is the interface of a machine, but the groups are in the first stack, which is applied before the machines are created.
+# So a group gets only the targets that exist, and is completed after the last stack.
+
+# One line for each group: its address in the state, that of its load balancer, and the addresses of its targets.
+target_groups='yandex_lb_target_group.prod_api yandex_lb_network_load_balancer.prod_api 10.10.0.10 10.10.128.11 10.10.192.12'
+
+# list_interfaces: prints the address and the subnet of each machine that the current stack has in the cloud.
+list_interfaces() {
+  has_machine "$id" || return 0
+  refresh_stack
+  sed -n '/"status":"deleting"/!s/^yandex_compute_instance .*"ip_address":"\([^"]*\)".*"subnet_id":"\([^"]*\)".*/\1 \2/p' <<< "$resources"
+}
+
+# limit_targets OPTION...: if `changes` changes a group, plans the first stack again with these options, and without the missing targets.
+limit_targets() {
+  local changed interfaces group balancer addresses targets overrides=''
+  changed=$(list_changes '"(create|update)"' | cut -d '"' -f 1 | grep -xF "$(cut -d ' ' -f 1 <<< "$target_groups")") || return 0
+  interfaces=$(in_each_stack list_interfaces "${stacks[@]:1}") || exit
+  while read -r group balancer addresses; do
+    grep -qxF "$group" <<< "$changed" || continue
+    targets=$(awk -v wanted=" $addresses " '
+      index(wanted, " " $1 " ") { printf "%s{\"address\": \"%s\", \"subnet_id\": \"%s\"}", count++ ? ", " : "", $1, $2 }' <<< "$interfaces")
+    if [ -n "$targets" ]; then
+      add_override "$group" "{\"target\": [$targets]}"
+    elif grep -q "^${group/./ } " <<< "$resources"; then
+      add_override "$group" '{"lifecycle": {"ignore_changes": ["target"]}}'
+    else
+      add_override "$group" '{"count": 0}'
+      add_override "$balancer" '{"dynamic": {"attached_target_group": {"for_each": [], "content": {}}}}'
+      echo "$group is created after its machines."
+    fi
+  done <<< "$target_groups"
+  echo "{\"resource\": [$overrides]}" > "$folder/$id/$override"
+  plan_stack "$@" > /dev/null
+  read_plan
+}
+
+# add_override ADDRESS JSON: adds to `overrides`.
+add_override() { overrides+="${overrides:+, }{\"${1%%.*}\": {\"${1#*.}\": $2}}"; }
+
+# update_targets: applies the load balancers of the first stack, and nothing else.
+update_targets() {
+  local has_changes changes own options
+  own=$(cut -d ' ' -f 1,2 <<< "$target_groups" | tr ' ' '\n')
+  read -ra options <<< "-target=${own//$'\n'/ -target=}"
+  prepare_stack
+  recover_stack
+  plan_stack "${options[@]}" > /dev/null
+  [ -n "$has_changes" ] || return 0
+  read_plan
+  if list_changes '"(create|update|delete)"' | cut -d '"' -f 1 | grep -vxF "$own" > /dev/null; then
+    fail "the load balancers cannot get their targets, because $id has other changes. Run: $0 --only $id"
+  fi
+  save_planned_machines
+  limit_targets "${options[@]}"
+  plans '"(create|update)"' || return 0
+  echo "== $id: the targets of the load balancers"
+  apply_plan
+}
+
+# complete_targets: runs after the selected stacks. `kvorum apply` selects one at a time, and always ends with the last one.
+complete_targets() {
+  [[ -n $target_groups && $mode = apply ]] || return 0
+  if [ -n "$replace" ]; then
+    # The cloud may have dropped the target with the old machine. Running this again would replace the new one.
+    planned=yes
+    (in_each_stack update_targets "${stacks[0]}") || echo "warning: $replace may be missing from its load balancer. Run: $0 --only ${stacks[0]%% *}" >&2
+  elif [[ ${selected[-1]} = "${stacks[-1]}" || ($created = yes && -z ${KVORUM_RUN_FOLDER-}) ]]; then
+    in_each_stack update_targets "${stacks[0]}"
+  fi
+}
+
 # --- Ignition configs
 
 is_node_ready() {
@@ -1086,6 +1382,7 @@ erase_configs() {
     names+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
   done
   [ -n "$machines" ] || return 0
+  if [ "$mode" = apply ]; then recover_stack; fi
   make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
   echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
   make_plan "$id" "${targets[@]}" > /dev/null || status=$?
@@ -1187,6 +1484,7 @@ check_destruction() {
 
 destroy_stack() {
   local own
+  recover_stack
   plan_destruction
   if [ -z "$own" ]; then save_machines && return; fi
   echo "== $id"
@@ -1211,10 +1509,11 @@ parse_arguments() {
       --plan | --refresh | --check | --open-access | --list-masters | --list-resources) mode=${1#--} ;;
       --erase-configs) erase=yes ;;
       --lost) is_lost=yes ;;
-      --only | --replace | --destroy | --is-ready | --destroy-cluster)
+      --only | --import | --replace | --destroy | --is-ready | --destroy-cluster)
         [ $# -gt 1 ] || fail "$1 needs a name"
         case $1 in
           --only) only=$2 ;;
+          --import) imports=$2 only=$2 ;;
           --is-ready) mode='is-ready' only=$2 ;;
           --replace) replace=$2 only=$2 ;;
           --destroy) destroy="$destroy $2" ;;
@@ -1232,6 +1531,7 @@ parse_arguments() {
   done
   [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
   [ -z "$is_lost" ] || [ -n "$replace" ] || fail '--lost needs --replace'
+  [[ -z $imports || -z $modes$replace$erase ]] || fail '--import cannot be combined with other options'
   # Otherwise --plan --destroy-cluster would destroy it.
   if [[ $modes =~ --(refresh|check|open-access|list-resources|destroy-cluster) && "$modes$only$erase$destroy" != " ${BASH_REMATCH[0]}" ]]; then
     fail "${BASH_REMATCH[0]} is for the whole cluster, and cannot be combined with other options"
@@ -1266,6 +1566,7 @@ require_ready() { [ "$address" = - ] || is_ready "$address" || fail "the API ser
 
 apply_stack() {
   echo "== $id"
+  if [ "$mode" = apply ]; then recover_stack; elif ! can_show_plan; then return 0; fi
   destroy="$destroy $replaceable"
   if [ -n "$replace" ]; then
     replace_machine
@@ -1288,6 +1589,9 @@ apply_selected() {
   fi
   if [ "${selected[0]}" = "${stacks[0]}" ]; then require_other_stacks independent; fi
   in_each_stack apply_stack "${selected[@]}"
+  # --import is for one stack.
+  imports=''
+  complete_targets
   # `kvorum apply` and the runbooks go on by themselves.
   [ -z "${KVORUM_RUN_FOLDER-}$is_lost" ] || return 0
   if [ "$created/$joins_at_boot" = yes/no ]; then echo "Next, once the machines answer on SSH: $here/hosts/apply.sh"; fi
