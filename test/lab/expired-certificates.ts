@@ -6,7 +6,7 @@ import { withValidity } from '../support/certificates';
 import { PKI } from './etcd';
 import type { Host } from './host';
 
-const KUBELET = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+const KUBELET = ['client', 'server'].map((use) => `/var/lib/kubelet/pki/kubelet-${use}-current.pem`);
 
 /** What kubeadm has made on a master, by the CA that has signed it. */
 const BY_CA: Readonly<Record<string, readonly string[]>> = {
@@ -27,9 +27,9 @@ export async function expireControlPlane(master: Host): Promise<void> {
   await master.exec("pkill -9 -f '^(etcd|kube-(apiserver|controller-manager|scheduler)) '");
 }
 
-/** Makes a kubelet's client certificate expire. Only a master has the CA's key. */
+/** Makes the certificates that the CA has signed for a kubelet expire. Only a master has the CA's key. */
 export async function expireKubelet(host: Host, master: Host): Promise<void> {
-  expire(host.disk, KUBELET, master.disk, 'ca');
+  for (const path of KUBELET) expire(host.disk, path, master.disk, 'ca');
   await host.exec('systemctl restart kubelet || true');
 }
 

@@ -37,7 +37,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
       // The steps before the member check need neither etcd nor an API server: both are unreachable once their
       // certificates expire.
       renewOwnKubelets(signKubelet(cluster), cluster.masterNames),
-      renewEnded(cluster),
+      renewExpired(cluster),
       // The next runbook, such as the one for a lost master, may need kubectl.
       ensureOwnKubeconfig(),
       // Members that have new certificates need a moment to find each other.
@@ -61,7 +61,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
  * Renews expired certificates on all masters at once: with an expired certificate, etcd members cannot connect and
  * nothing can be queried. etcd reloads its certificates automatically.
  */
-function renewEnded({ hasEtcd, masterNames, pki }: KubeadmRunbookCluster): Step {
+export function renewExpired({ hasEtcd, masterNames, pki }: KubeadmRunbookCluster): Step {
   const files = hasEtcd
     ? `${pki}/*.crt ${pki}/etcd/*.crt`
     : `${pki}/apiserver.crt ${pki}/apiserver-kubelet-client.crt ${pki}/front-proxy-client.crt`;

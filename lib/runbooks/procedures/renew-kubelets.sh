@@ -45,6 +45,12 @@ is_renew_kubelet() {
 # @unless_kubelet@
 HOST
 }
+is_renew_worker_kubelet() {
+  if ! log_in "$1"; then echo 'yes: skipped: it does not answer' && return; fi
+  on "$1" << 'HOST'
+# @unless_kubelet@
+HOST
+}
 do_renew_kubelet() {
   user=$(on "$1" << 'HOST'
 # @name_of_kubelet@

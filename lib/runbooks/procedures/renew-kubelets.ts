@@ -78,6 +78,20 @@ export function renewOwnKubelets(sign: string, hosts: readonly string[]): Step {
   return { ...renewKubelet(sign), ...BASH.step('renew_own_kubelet', linesOf(sign)), id: 'kubelets', hosts };
 }
 
+/** Gives valid certificates to the kubelets of those workers that answer. */
+export function renewWorkerKubelets(sign: string, hosts: readonly string[]): Step {
+  return {
+    ...renewKubelet(sign),
+    kind: 'renew_worker_kubelet',
+    question: BASH.lines('is_renew_worker_kubelet', linesOf(sign)),
+    id: 'worker-kubelets',
+    hosts,
+    seconds: 60 + 10 * hosts.length,
+    // They share the folder in which a master signs.
+    isInTurn: true,
+  };
+}
+
 function linesOf(sign: string): Readonly<Record<string, string>> {
   return {
     unless_kubelet: BASH.lines('unless_kubelet'),

@@ -66,7 +66,7 @@ unready() {
     local last='' error advice
     if [ -e "$work/ssh-$host" ]; then last=$(ssh_error "$host"); fi
     if [ -n "${answers[$host kubelet-expired]-}" ]; then
-      found kubelet-certificate-expired "$RANK_NODE" problem '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${answers[$host kubelet-expired]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+      found kubelet-certificate-expired "$RANK_NODE" problem '' '%s is not Ready: its kubelet certificate expired on %s. %s' "$host" "${answers[$host kubelet-expired]}" "$(unless_ca_expired runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${answers[$host full]-}" ]; then
       found disk-full "$RANK_NODE" problem '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(as_command "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail")"
     elif [ -n "${answers[$host no-inodes]-}${answers[$host unwritable]-}" ]; then

@@ -5,7 +5,7 @@ import { stepId } from '../step';
 import { text } from '../text';
 import { handOver } from './leader';
 import source from './processes.sh';
-import { PUT_BACK_MANIFESTS, stopFunctions } from './static-pods';
+import { PUT_BACK_MANIFESTS, REQUIRE_KUBELET_CERTIFICATE, stopFunctions } from './static-pods';
 
 const BASH = new BashFile(source);
 
@@ -22,14 +22,21 @@ export function prepareStop(places: EtcdPlaces): string {
   return `${stopFunctions(places)}\n${MOVE_COPIES}`;
 }
 
-/**
- * Stops the API servers of some masters, and the components that use them. The kubelet treats every file in the
- * manifests folder as a Pod, so the manifests of stopped components are kept next to that folder.
- */
-export function stopControlPlane({ places }: RunbookCluster, hosts: readonly string[], id = 'stop-api'): Step {
+/** Stops the API servers of some masters, and the components that use them, until a later step starts them. */
+export function stopControlPlane({ places }: RunbookCluster, hosts: readonly string[]): Step {
+  return stopApi(hosts, `${REQUIRE_KUBELET_CERTIFICATE}\nrequire_kubelet_certificate\n${prepareStop(places)}`);
+}
+
+/** Stops the same components on a master that leaves the cluster. */
+export function retireControlPlane({ places }: RunbookCluster, master: Machine): Step {
+  return { ...stopApi([master.name], prepareStop(places)), kind: 'retire_api', id: stepId('stop-api', master) };
+}
+
+/** The kubelet treats every file in the manifests folder as a Pod, so the manifests of stopped components are kept next to that folder. */
+function stopApi(hosts: readonly string[], preparation: string): Step {
   return {
-    ...BASH.step('stop_api', { prepare_stop: prepareStop(places) }),
-    id,
+    ...BASH.step('stop_api', { prepare_stop: preparation }),
+    id: 'stop-api',
     title: text('The API servers on these masters are stopped'),
     hosts,
     expect: text('No process is left.'),

@@ -8,6 +8,15 @@ static_pod_pids() {
   pgrep -f "^([^ ]*/)?$1 $flags" || [ $? = 1 ]
 }
 
+# require_kubelet_certificate: fails if it has expired. Such a kubelet exits, and would start no stopped Pod again.
+require_kubelet_certificate() {
+  local pem=/var/lib/kubelet/pki/kubelet-client-current.pem
+  if [ -e "$pem" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then
+    echo "the kubelet certificate of $host has expired, so its control plane could not start again. Run renew-certificates first" >&2
+    return 1
+  fi
+}
+
 # stop_static_pods POD...: moves their manifests to /etc/kubernetes/stopped, and waits a minute at most. They stay there if it fails.
 stop_static_pods() {
   local pod pid pids running listeners half_seconds open_at=0
@@ -61,9 +70,17 @@ start_static_pods() {
 }
 
 # stop_for_restart POD...: stops them, and puts their manifests back when this shell exits, whatever has failed by then. With
-# the API server, it also restarts the controller manager.
+# the API server, it also restarts the controller manager. It stops nothing unless the kubelet can start it again.
 stop_for_restart() {
-  local also=''
+  local also='' pod
+  for pod; do
+    if [ -z "$(static_pod_pids "$pod")" ]; then continue; fi
+    require_kubelet_certificate || return
+    if ! systemctl is-active --quiet kubelet; then
+      echo "the kubelet on $host is not running, so $pod could not start again. See: journalctl -u kubelet" >&2
+      return 1
+    fi
+  done
   # A controller manager can stay the leader while its API server restarts. Its watches may then return so late that it sees no
   # heartbeat, and marks every Node and its Pods as not ready.
   if [[ " $* " = *' kube-apiserver '* && " $* " != *' kube-controller-manager '* ]] &&

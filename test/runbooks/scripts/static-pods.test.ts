@@ -13,6 +13,7 @@ const AT = '10.0.0.1';
 const MANIFESTS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
 /** Above Linux's highest process ID, so that signals reach nothing. */
 const PID = 4194305;
+const KUBELET_CERTIFICATE = 'var/lib/kubelet/pki/kubelet-client-current.pem';
 const SETTINGS = 'kubernetesVersion: v1.34.4';
 
 /** A component runs while it has a manifest, unless a file on the host says otherwise. */
@@ -27,6 +28,7 @@ let world: StubHosts;
 beforeEach(() => {
   world = new StubHosts(hosts(1));
   world.addCertificates();
+  world.write(AT, KUBELET_CERTIFICATE, 'valid');
   world.keep('key', `${'a'.repeat(43)}=`);
   world.write(AT, 'etc/kubernetes/encryption/config.yaml', '  - name: key1\n    secret: old\n');
   for (const name of MANIFESTS) world.write(AT, `etc/kubernetes/manifests/${name}`, 'old');
@@ -87,6 +89,26 @@ test.each([
   expect([filesIn('manifests'), filesIn('stopped')]).toEqual([MANIFESTS, []]);
 });
 
+const restore = () => {
+  world.keep('snapshot.db', 'snapshot');
+  return runStep(Operation.restoreCluster(), 'stop-api', '--snapshot', world.path('snapshot.db'));
+};
+
+test.each(Object.entries({ ...RESTARTS, restore }))(
+  'a %s stops nothing if the kubelet certificate has expired',
+  async (_, run) => {
+    world.write(AT, KUBELET_CERTIFICATE, 'ended');
+    expect(await run()).toMatchObject({ code: 20, stdout: expect.stringContaining('Run renew-certificates first') });
+    expect([filesIn('manifests'), world.read(AT, 'restarted')]).toEqual([MANIFESTS, undefined]);
+  },
+);
+
+test.each(Object.entries(RESTARTS))('a %s stops nothing while the kubelet is down', async (_, run) => {
+  world.override('systemctl', `'is-active --quiet kubelet') exit 3 ;;`);
+  expect(await run()).toMatchObject({ code: 20, stdout: expect.stringContaining('is not running, so') });
+  expect([filesIn('manifests'), world.read(AT, 'restarted')]).toEqual([MANIFESTS, undefined]);
+});
+
 test('a failure while the Pod is stopped puts its old manifest back', async () => {
   world.override('sync', `*.next) echo 'No space left on device' >&2 && exit 1 ;; /*) ;;`);
   expect(await RESTARTS.reconfiguration()).toMatchObject({ code: 20, stdout: expect.stringContaining('No space') });
@@ -131,9 +153,7 @@ test('a restart that a power cut has interrupted is finished', async () => {
 
 test('a restore that cannot stop one component keeps the others stopped', async () => {
   world.write(AT, 'never-stops-kube-apiserver');
-  world.keep('snapshot.db', 'snapshot');
-  const outcome = await runStep(Operation.restoreCluster(), 'stop-api', '--snapshot', world.path('snapshot.db'));
-  expect(outcome).toMatchObject({ code: 20, stdout: expect.stringContaining('still running') });
+  expect(await restore()).toMatchObject({ code: 20, stdout: expect.stringContaining('still running') });
   expect(filesIn('manifests')).toEqual(['etcd.yaml']);
 });
 

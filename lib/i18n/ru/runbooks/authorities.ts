@@ -14,8 +14,6 @@ export const AUTHORITIES: RunbookCatalogue = {
     'файл с сертификатами (по умолчанию тот, который записал synth)',
   'none is needed: the old and the new certificate of a CA verify the same certificates':
     'откат не нужен: старый и новый сертификаты CA подтверждают одни и те же сертификаты',
-  'if other certificates have expired too, run `renew-certificates`, then this runbook again':
-    'если истекли и другие сертификаты, выполните `renew-certificates`, а затем снова этот ранбук',
   'Before the old certificate expires, restart your own Pods that use the API, and give the new one to other kubeconfigs and load balancers.':
     'Пока старый сертификат не истёк, перезапустите свои поды, которые обращаются к API, и добавьте новый сертификат в остальные файлы kubeconfig и на балансировщики.',
   'The CAs of the program are those of the cluster': 'В программе те же CA, что и в кластере',
@@ -43,6 +41,7 @@ export const AUTHORITIES: RunbookCatalogue = {
     'CA продлён, но в секретах программы его прежний сертификат. Получите актуальные секреты и выполните synth.',
   'a CA has been renewed, but its earlier certificate is still in use. Deliver the new one: %s':
     'CA продлён, но его прежний сертификат ещё используется. Доставьте новый: %s',
+  'It is renewed when the renewed CA is delivered: %s': 'Он будет продлён при доставке продлённого CA: %s',
   'Sign its certificate in your secrets again, with the same key and subject. Then deliver it: %s':
     'Заново подпишите его сертификат в ваших секретах, сохранив ключ и субъект. Затем доставьте его: %s',
   'Sign its certificate again, with the same key and subject. Put it on all hosts and into all kubeconfigs, and restart what reads it.':

@@ -9,8 +9,9 @@ const BASH = new BashFile(source);
 export const CA_LIST_FILE = 'ca-certificates';
 
 /**
- * The file that a host has while a delivery is unfinished. It says `expired` or `written` until the host has restarted what
- * reads the certificates, and on a master `restarted` until the Pods have, too.
+ * The file that a host has while a delivery is unfinished. It says `written` until the host has restarted what reads the
+ * certificates, and on a master `restarted` until the Pods have, too. After `written`, lines `until SECONDS` say when the replaced
+ * certificates expire. A file of 0.5.0 says `expired` instead.
  */
 export const DELIVERY_MARK = `${STATE}/ca-delivery`;
 

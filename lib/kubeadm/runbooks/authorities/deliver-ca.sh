@@ -47,11 +47,11 @@ write_certificates() {
   }
   renewed=$(compare_cas | sed -n 's/^renewed //p')
   if [ -n "$renewed" ]; then
-    state=written
+    grep -qsx -e expired -e written @mark@ || echo written > @mark@
     for file in @pki@/ca.crt @pki@/etcd/ca.crt; do
-      if [[ $renewed = *" $file"* ]] && ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then state=expired; fi
+      if [[ $renewed != *" $file"* ]]; then continue; fi
+      echo "until $(openssl x509 -noout -enddate -in "$file" | cut -d = -f 2 | date -f - +%s)" >> @mark@
     done
-    grep -qsx expired @mark@ || echo "$state" > @mark@
     sync @mark@
     for file in /etc/kubernetes/{admin,super-admin,controller-manager,scheduler,kubelet,bootstrap-kubelet}.conf; do
       if [[ ! -f $file || $renewed != *' @pki@/ca.crt'* ]]; then continue; fi
@@ -84,7 +84,8 @@ restart_control_plane() {
 # No master runs with an expired CA
 is_replace_expired() {
   on "$1" << 'HOST'
-if grep -qsx expired @mark@; then echo no; else echo yes; fi
+[ -e @mark@ ] || { echo yes && return; }
+awk -v now="$(date +%s)" '$1 == "expired" || ($1 == "until" && $2 <= now) { ended = 1 } END { print ended ? "no" : "yes" }' @mark@
 HOST
 }
 do_replace_expired() {

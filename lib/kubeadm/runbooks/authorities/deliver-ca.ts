@@ -2,7 +2,8 @@ import { prelude } from '../../../core/output/prelude';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
-import { endedCases } from '../../../runbooks/procedures/ended-certificates';
+import { endedCases, LOST_MASTER } from '../../../runbooks/procedures/ended-certificates';
+import { renewOwnKubelets, renewWorkerKubelets } from '../../../runbooks/procedures/renew-kubelets';
 import type { Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { backUpBeforeRepair, findTools } from '../../../runbooks/steps/backup';
@@ -13,6 +14,8 @@ import { restartFunctions } from '../../../runbooks/steps/static-pods';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
+import { renewExpired } from '../renew-certificates';
+import { signKubelet } from '../steps/renew-kubelets';
 import { CA_LIST_FILE, COMPARE_CAS, COMPARE_CLUSTER_INFO, DELIVERY_MARK } from './compare';
 import source from './deliver-ca.sh';
 
@@ -24,7 +27,8 @@ type Parts = Readonly<Record<string, string>>;
 /** Gives a running cluster the certificates of CAs that were renewed with the same keys. It also works after they have expired. */
 export function deliverCa(cluster: KubeadmRunbookCluster): Procedure {
   const parts = partsOf(cluster);
-  const back = text('if other certificates have expired too, run `renew-certificates`, then this runbook again');
+  const sign = signKubelet(cluster);
+  const workers = cluster.workers.map(({ name }) => name);
   return {
     name: 'deliver-ca',
     purpose: text('Delivers the renewed certificates of the CAs to all nodes and kubeconfigs.'),
@@ -46,12 +50,16 @@ export function deliverCa(cluster: KubeadmRunbookCluster): Procedure {
     steps: [
       // The steps before the member check need neither etcd nor an API server.
       ...writeCertificates(cluster, parts),
+      // The controller manager ends each kubelet's certificate no later than the CA, and such a kubelet starts no Pod.
+      renewOwnKubelets(sign, cluster.masterNames),
+      renewExpired(cluster),
+      restartIfExpired(cluster, parts),
       updateOwnKubeconfig(parts),
-      checkMembers(cluster, { seconds: 180, back }),
+      checkMembers(cluster, { seconds: 180, back: LOST_MASTER }),
       findTools(['serving']),
       backUpBeforeRepair(cluster, 24),
       ...cluster.masters.flatMap((host) => [restartMaster(host, parts), checkMasterHealth(cluster, host)]),
-      ...(cluster.workers.length === 0 ? [] : [updateWorkers(cluster, parts)]),
+      ...(workers.length === 0 ? [] : [renewWorkerKubelets(sign, workers), updateWorkers(cluster, parts)]),
       ...updateObjects(cluster, parts),
     ],
     afterwards: text(
@@ -112,17 +120,20 @@ function writeCertificates({ masterNames: hosts, pki }: KubeadmRunbookCluster, p
       changesHost: true,
       effects: [],
     },
-    {
-      ...BASH.step('replace_expired', parts),
-      id: 'expired',
-      title: text('No master runs with an expired CA'),
-      hosts,
-      expect: text('If a CA has expired, all masters restart at once, because they cannot reach each other.'),
-      seconds: 420,
-      back: NO_ROLLBACK,
-      effects: [{ type: 'mend', ailment: 'ended certificate', hosts }],
-    },
   ];
+}
+
+function restartIfExpired({ masterNames: hosts }: KubeadmRunbookCluster, parts: Parts): Step {
+  return {
+    ...BASH.step('replace_expired', parts),
+    id: 'expired',
+    title: text('No master runs with an expired CA'),
+    hosts,
+    expect: text('If a CA has expired, all masters restart at once, because they cannot reach each other.'),
+    seconds: 420,
+    back: NO_ROLLBACK,
+    effects: [{ type: 'mend', ailment: 'ended certificate', hosts }],
+  };
 }
 
 function updateOwnKubeconfig(parts: Parts): Step {

@@ -8,7 +8,7 @@ import { stepId } from '../../../runbooks/step';
 import { offerNewMachine } from '../../../runbooks/steps/machines';
 import { removeMember, whileMember } from '../../../runbooks/steps/members';
 import { drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
-import { stopControlPlane } from '../../../runbooks/steps/processes';
+import { retireControlPlane } from '../../../runbooks/steps/processes';
 import { giveUpMember, rebuildMachine, whileOld } from '../../../runbooks/steps/rebuild';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
@@ -103,7 +103,7 @@ export function withdraw(cluster: KubeadmRunbookCluster, host: Machine): readonl
   return [
     drain(host),
     cluster.joins === 'kubeadm' ? stopBalancerAndPods(cluster, host) : stopBalancer(host),
-    stopControlPlane(cluster, [host.name], stepId('stop-api', host)),
+    retireControlPlane(cluster, host),
   ];
 }
 

@@ -51,7 +51,7 @@ check_host_basics() {
   if [ -n "${answers[$host expired]-}" ]; then
     state[$host]=repairable
     read -r file day <<< "${answers[$host expired]}"
-    found certificate-expired "$RANK_EXPIRED_CERTIFICATE" problem "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
+    found certificate-expired "$RANK_EXPIRED_CERTIFICATE" problem "$host" '%s expired on %s. %s' "$file" "$day" "$(unless_ca_expired renewal)"
   elif [ -z "$days" ]; then
     found certificates-unchecked "$RANK_UNCHECKED" unknown '' 'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s' "$host" "$(at "$host" 'ls -l @pki@')"
   elif [ "$days" -lt 30 ]; then
@@ -59,6 +59,15 @@ check_host_basics() {
   fi
   if [ -n "$copies" ]; then
     found stray-manifest "$RANK_STRAY_MANIFEST" problem "$host" 'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s' "$copies" "$(repair "mv $copies /root/")"
+  fi
+}
+
+# unless_ca_expired COMMAND...: runs the command that prints the advice for an expired certificate. No renewal helps before the CA's.
+unless_ca_expired() {
+  if [ -e "$folder/deliver-ca.sh" ] && grep -qE '^(-|renewed )' <<< "$(lines_of "$host" ca-expires; echo; lines_of "$host" ca-differs)"; then
+    tell 'It is renewed when the renewed CA is delivered: %s' "$(as_command 'npx kvorum apply')"
+  else
+    "$@"
   fi
 }
 
@@ -122,7 +131,7 @@ check_programs() {
   if [ -n "${answers[$host programs]-}" ]; then found processes-unchecked "$RANK_UNCHECKED" unknown '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${answers[$host kubelet-expired]-}" ]; then
     if [ -n "${answers[$host stopped-kubelet]-}" ]; then state[$host]=repairable; fi
-    found kubelet-certificate-expired "$RANK_MASTER_KUBELET" problem "$host" 'its kubelet certificate expired on %s. %s' "${answers[$host kubelet-expired]}" "$(renewal)"
+    found kubelet-certificate-expired "$RANK_MASTER_KUBELET" problem "$host" 'its kubelet certificate expired on %s. %s' "${answers[$host kubelet-expired]}" "$(unless_ca_expired renewal)"
   elif [ -n "${answers[$host stopped-kubelet]-}${answers[$host runtime]-}" ]; then
     state[$host]=repairable
     found kubelet-down "$RANK_MASTER_KUBELET" problem "$host" '%s' "$(describe_stopped_kubelet)"

@@ -1,5 +1,6 @@
-/** deliver-ca and status.sh on stub hosts, with the real openssl. */
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+/** deliver-ca and status.sh on stub hosts, with the real openssl and kubeadm. */
+import { X509Certificate } from 'node:crypto';
+import { cpSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { must } from '../../../judges/run';
@@ -8,7 +9,7 @@ import { useProject } from '../../../kubeadm/law/project';
 import { onlySteps } from '../../../runbooks/scripts/only-steps';
 import { StubHosts } from '../../../runbooks/scripts/stub-hosts';
 import { hosts } from '../../../runbooks/shapes';
-import { signCaAgain } from '../../../support/certificates';
+import { signCaAgain, withValidity } from '../../../support/certificates';
 import { textsBelow } from '../../../support/folders';
 
 skipWithout({ root: true });
@@ -18,7 +19,7 @@ const WORKER = { name: 'worker-0', address: '10.0.0.20' };
 const CAS = ['ca', 'front-proxy-ca', 'etcd/ca'];
 const kubeconfig = (ca: string) => `current-context: prod\n    certificate-authority-data: ${btoa(ca)}\n`;
 
-describeConformance('a renewed CA', { judges: ['openssl'] }, () => {
+describeConformance('a renewed CA', { judges: ['openssl', 'kubeadm-1.34'] }, () => {
   const synth = useProject();
   let world: StubHosts;
   let copies = 0;
@@ -67,7 +68,10 @@ describeConformance('a renewed CA', { judges: ['openssl'] }, () => {
   }
   const deliver = (secrets: string, ...args: readonly string[]) =>
     world.run(
-      onlySteps(script(secrets, 'deliver-ca').replace('same_cas 5', 'same_cas 0'), /^(?!members|tools|backup|works)/),
+      onlySteps(
+        script(secrets, 'deliver-ca').replace('same_cas 5', 'same_cas 0'),
+        /^(?!members|tools|backup|works|ended)/,
+      ),
       args,
     );
 
@@ -130,6 +134,59 @@ describeConformance('a renewed CA', { judges: ['openssl'] }, () => {
     expect(restarted()).toEqual([]);
     install(signed(-300, -1, ['etcd/ca'], signed(-300, 20)));
     await deliver(signed(-2, 4000), '--until', 'expired');
+    expect([...restarted()].sort()).toEqual(MASTERS.map(({ address }) => address));
+  });
+
+  describe('that has expired together with the kubelet certificates', () => {
+    const PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';
+    /** Like the real one, this kubelet exits if its certificate has expired, and then starts no Pod. */
+    const KUBELET = `'is-active --quiet kubelet') openssl x509 -noout -checkend 0 -in ${PEM} > /dev/null ;;
+      'restart kubelet')
+        openssl x509 -noout -checkend 0 -in ${PEM} > /dev/null || echo "$ADDRESS: the kubelet exits" >> "$LAB/changes"
+        exec "$STUBS/systemctl" "$@" ;;`;
+    const exits = () => world.changes.filter((line) => line.endsWith('the kubelet exits'));
+
+    beforeEach(async () => {
+      world.override('systemctl', KUBELET);
+      world.override('kubeadm', `?*) exec ${judge('kubeadm-1.34')} "$@" ;;`);
+      for (const { name, address } of [...MASTERS, WORKER]) {
+        const key = 'secrets/pki/ca.key';
+        const request = ['req', '-x509', '-key', 'secrets/pki/sa.key', '-CA', 'secrets/pki/ca.crt', '-CAkey', key];
+        const valid = await must(judge('openssl'), [...request, '-subj', `/O=system:nodes/CN=system:node:${name}`]);
+        world.write(address, PEM, withValidity(valid, readFileSync(key, 'utf8'), -300, -1));
+        if (address !== WORKER.address) world.write(address, 'etc/kubernetes/pki/ca.key', readFileSync(key, 'utf8'));
+      }
+    });
+
+    test.each(['files', 'kubelets', 'expired', 'worker-kubelets'])(
+      'never restarts a kubelet that would exit, also if a run stops after the step %s',
+      async (step) => {
+        const renewed = signed(-1, 4000);
+        const wanted = stateWith(renewed);
+        install(signed(-300, -1));
+        expect(await deliver(renewed, '--until', step)).toMatchObject({ code: 0 });
+        expect(await deliver(renewed)).toMatchObject({ code: 0 });
+        expect([state(), exits(), new Set(restarted())]).toEqual([wanted, [], new Set(world.addresses)]);
+        for (const { name, address } of [...MASTERS, WORKER]) {
+          const link = readlinkSync(world.path(`disks/${address}${PEM}`));
+          const issued = new X509Certificate(world.read(address, link)!);
+          expect(issued.subject).toBe(`O=system:nodes\nCN=system:node:${name}`);
+          expect(issued.checkIssued(new X509Certificate(certificate(renewed)))).toBe(true);
+        }
+      },
+    );
+  });
+
+  test.each([
+    ['that has expired since the files were written', (mark) => mark.replace(/until \d+/, 'until 1000')],
+    ['that 0.5.0 has found expired', () => 'expired\n'],
+  ])('restarts all masters for an old one %s', async (_, edit) => {
+    const renewed = signed(-2, 4000);
+    install(signed(-300, 20));
+    await deliver(renewed, '--until', 'files');
+    const mark = 'var/lib/kvorum/ca-delivery';
+    for (const { address } of MASTERS) world.write(address, mark, edit(world.read(address, mark)));
+    await deliver(renewed, '--until', 'expired');
     expect([...restarted()].sort()).toEqual(MASTERS.map(({ address }) => address));
   });
 

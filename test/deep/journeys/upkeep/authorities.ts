@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import type { Step } from '../../../lab/describe-journey';
 import { PKI } from '../../../lab/etcd';
+import { expireControlPlane, expireKubelet } from '../../../lab/expired-certificates';
 import { MASTERS, NODES } from '../../../lab/journey';
 import type { Journey } from '../../../lab/journey';
 import { onCall } from '../../../lab/on-call';
@@ -44,25 +45,36 @@ export function renewAuthorities(journey: Journey, step: Step): void {
     await journey.expectWorking();
   });
 
-  step('status names a CA that has expired, and apply brings the cluster back', async () => {
-    for (const name of ['ca', 'etcd/ca']) {
-      const expired = `${withValidity(secret(`${name}.crt`), secret(`${name}.key`), -730, -1)}\n`;
-      const files = `/etc/kvorum/pki/${name}.crt ${PKI}/${name}.crt`;
-      const inKubeconfigs = `sed -i 's#\\(certificate-authority-data: \\).*#\\1${btoa(expired)}#' /etc/kubernetes/*.conf`;
-      const replace = `bash /etc/kvorum/record.sh begin; echo ${btoa(expired)} | base64 -d | tee ${files} > /dev/null
+  step(
+    'status names a CA that has expired with the kubelet certificates, and apply brings the cluster back',
+    async () => {
+      for (const name of ['ca', 'etcd/ca']) {
+        const expired = `${withValidity(secret(`${name}.crt`), secret(`${name}.key`), -730, -1)}\n`;
+        const files = `/etc/kvorum/pki/${name}.crt ${PKI}/${name}.crt`;
+        const inKubeconfigs = `sed -i 's#\\(certificate-authority-data: \\).*#\\1${btoa(expired)}#' /etc/kubernetes/*.conf`;
+        const replace = `bash /etc/kvorum/record.sh begin; echo ${btoa(expired)} | base64 -d | tee ${files} > /dev/null
         ${name === 'ca' ? inKubeconfigs : ''}
         bash /etc/kvorum/record.sh end`;
-      await lab.execOn(name === 'ca' ? NODES : MASTERS, replace);
-    }
-    await lab.execOn(
-      NODES,
-      "systemctl restart kubelet haproxy; pkill -9 -f '^(etcd|kube-(apiserver|controller-manager|scheduler)) ' || true",
-    );
-    expect((await journey.run('npx kvorum status')).stdout).toMatch(
-      /^! master-0, master-1, master-2: the CA \S+ca\.crt expired on .*kvorum apply/m,
-    );
-    await journey.reader.type('npx kvorum apply\ngit diff --exit-code');
-    await expectDelivered();
-    await onCall(journey).healthy();
-  });
+        await lab.execOn(name === 'ca' ? NODES : MASTERS, replace);
+      }
+      // The controller manager ends each kubelet certificate no later than the CA.
+      for (const name of NODES) await expireKubelet(lab.host(name), lab.host('master-0'));
+      // On master-2, the other certificates have expired as well.
+      await expireControlPlane(lab.host('master-2'));
+      await lab.execOn(['master-1'], "pkill -9 -f '^(etcd|kube-(apiserver|controller-manager|scheduler)) '");
+      await lab.execOn(NODES, 'systemctl restart haproxy');
+      for (const name of NODES) {
+        await lab
+          .host(name)
+          .exec("until journalctl -u kubelet | grep 'client certificate.* is expired'; do sleep 1; done");
+      }
+      expect((await journey.run('npx kvorum status')).stdout).toMatch(
+        /^! master-0, master-1, master-2: the CA \S+ca\.crt expired on .*kvorum apply/m,
+      );
+      await journey.reader.type('npx kvorum apply\ngit diff --exit-code');
+      await expectDelivered();
+      await onCall(journey).healthy();
+      await journey.expectWorking();
+    },
+  );
 }

@@ -52,6 +52,16 @@ describe('a CA', () => {
     ]);
   });
 
+  test.each([
+    [-2, /the renewed CA is delivered: npx kvorum apply$/],
+    [200, /renew-certificates/],
+  ])('that expires in %i days decides the advice for an expired certificate', async (days, advice) => {
+    for (const name of ['deliver-ca.sh', 'renew-certificates.sh']) world.keep(name, '');
+    expireIn(days, 'ca.crt');
+    expireIn(-2, 'apiserver.crt');
+    expect((await findings()).find((finding) => finding.includes(' certificate-expired '))).toMatch(advice);
+  });
+
   test('that has expired does not hide another certificate that expires', async () => {
     world.keep('deliver-ca.sh', '');
     expireIn(-2, 'ca.crt');
