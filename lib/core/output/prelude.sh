@@ -114,3 +114,18 @@ is_same_ca() {
   if [ "${1//[[:space:]]/}" = "${2//[[:space:]]/}" ]; then return 0; fi
   key=$(openssl x509 -noout -pubkey <<< "$1" 2> /dev/null) && [ "$key" = "$(openssl x509 -noout -pubkey <<< "$2" 2> /dev/null)" ]
 }
+
+# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
+# adds a missing dependency while it is asked for other packages. The script must define `run_apt`.
+finish_packages() {
+  local damaged folder
+  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
+  if [ ${#damaged[@]} != 0 ]; then
+    folder=$(mktemp -d)
+    (
+      trap 'rm -r "$folder"' EXIT
+      cd "$folder" && run_apt download "${damaged[@]}" && dpkg --unpack ./*.deb
+    ) || return
+  fi
+  run_apt install --no-install-recommends --no-remove --fix-broken
+}

@@ -17,6 +17,7 @@ const DEPENDENCIES = {
   is_same_ca: [],
   ignore_login_proxy: [],
   with_login_proxy: [],
+  finish_packages: [],
 } as const;
 
 /** Defines functions of `prelude.sh`. */

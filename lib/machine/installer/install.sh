@@ -192,20 +192,6 @@ run_apt() {
   done
 }
 
-# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
-# adds a missing dependency while it is asked for other packages.
-finish_packages() (
-  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
-  if [ ${#damaged[@]} != 0 ]; then
-    folder=$(mktemp -d)
-    trap 'rm -r "$folder"' EXIT
-    cd "$folder"
-    run_apt download "${damaged[@]}"
-    dpkg --unpack ./*.deb >> "$APT_LOG" 2>&1 || fail "dpkg failed: $(tail -n 5 "$APT_LOG")"
-  fi
-  run_apt install --no-install-recommends --no-remove --fix-broken
-)
-
 install_packages() {
   local name missing=()
   for name in "${packages[@]}"; do
@@ -220,7 +206,7 @@ install_packages() {
   # An interrupted run leaves packages half configured, and apt does nothing before this command has run.
   dpkg --force-confold --configure --pending > "$APT_LOG" 2>&1 || true
   run_apt update
-  [ -z "$(dpkg --audit)" ] || finish_packages
+  [ -z "$(dpkg --audit)" ] || finish_packages >> "$APT_LOG"
   run_apt install --no-install-recommends --no-remove "${missing[@]}"
 }
 

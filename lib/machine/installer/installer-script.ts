@@ -83,7 +83,7 @@ export function renderInstaller(
   ];
   // Use replacer functions, because `$&` in a file's contents would otherwise be expanded.
   return source
-    .replace('# @prelude@', () => `${defineFail()}\n\n${prelude('take_lock', 'ignore_login_proxy')}`)
+    .replace('# @prelude@', () => `${defineFail()}\n\n${prelude('take_lock', 'ignore_login_proxy', 'finish_packages')}`)
     .replace('# @originals@', () => originals)
     .replace('# @former_settings@', () => formerSettings)
     .replace('# @images@', () => images)

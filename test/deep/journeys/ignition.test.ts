@@ -10,7 +10,8 @@ import { MASTERS, NODES, TRUST_NEW_KEY } from '../../lab/journey';
 
 /** It stands in for Flatcar's updater, and has an update for all hosts but the last. */
 const UPDATE_ENGINE = `#!/bin/sh
-if [ "$1" = -update ]; then [ "$(uname -n)" != master-2 ] && touch /run/update-waits; exit; fi
+if [ "$1" = -update ]; then [ "$(uname -n)" != master-2 ] && grep -qx VERSION=1 /etc/os-release && touch /run/update-waits; exit 0; fi
+echo "LAST_CHECKED_TIME=$(date +%s)"
 if [ -e /run/update-waits ]; then echo CURRENT_OP=UPDATE_STATUS_UPDATED_NEED_REBOOT; else echo CURRENT_OP=UPDATE_STATUS_IDLE; fi
 `;
 

@@ -49,7 +49,7 @@ beforeEach(() => {
     write(name, 'seconds-on', '0');
   }
   world.override('apt-get', APT);
-  world.override('dpkg', `*'--configure --pending') ;;`);
+  world.override('dpkg', `*'--configure --pending' | --audit) ;;`);
   world.override('systemd-run', REBOOT);
 });
 afterEach(() => world.end());

@@ -17,6 +17,9 @@ export const HOST_UPDATES: RunbookCatalogue = {
     'Новый релиз загружен и ждёт перезагрузки. Если его нет, переходите к следующему хосту. Fedora CoreOS получает самый новый релиз своего потока и пропускает промежуточные релизы (update barriers), на которых остановился бы Zincati.',
   'find out why the release does not boot before you update another host: `journalctl -b -1`':
     'прежде чем обновлять следующий хост, выясните, почему релиз не загружается: `journalctl -b -1`',
+  'The host runs the newest release': 'На хосте работает самый новый релиз',
+  'Another check for updates finds none.': 'Повторная проверка не находит обновлений.',
+  'none is needed: the host works with its current release': 'откат не нужен: хост работает на своём текущем релизе',
   'The packages that will be updated. If there are none, and /run has no file `*reboot-required`, continue with the next host.':
     'Пакеты, которые будут обновлены. Если их нет и в /run нет файла `*reboot-required`, переходите к следующему хосту.',
   'The packages of the host are up to date': 'Пакеты на хосте обновлены',

@@ -7,19 +7,25 @@ import { fetchStep } from './updater';
 
 const BASH = new BashFile(source);
 const pending = BASH.lines('pending');
+const stage = ['stage_flatcar', 'stage_fedora_coreos'].map((name) => BASH.definition(name, { pending })).join('\n');
+const FETCH = BASH.commandsOf('do_fetch_update', { pending, stage });
+const fallback = BASH.lines('wait_for_updater');
+const LOOK = 'update_engine_client -status || rpm-ostree status';
 
 /** Updates Flatcar or Fedora CoreOS, which stage a whole release for the next boot. */
 export const IMAGE_UPDATER: Updater = {
   pending,
   fetch: (host) =>
     fetchStep(host, {
-      commands: BASH.commandsOf('do_fetch_update', { pending }),
+      commands: FETCH,
+      fallback,
       expect: text(
         'A new release is downloaded and waits for the next boot. If there is none, continue with the next host. Fedora CoreOS gets the newest release of its stream, and skips the update barriers at which Zincati would stop.',
       ),
-      look: 'update_engine_client -status || rpm-ostree status',
+      look: LOOK,
     }),
   activate: (host, reboot) => [bootUpdate(reboot), checkRelease(host)],
+  verify: (host) => [checkNewest(host)],
 };
 
 function bootUpdate(reboot: Step): Step {
@@ -41,6 +47,23 @@ function checkRelease({ name }: Machine): Step {
     look: 'grep ^VERSION= /etc/os-release',
     seconds: 600,
     back: text('find out why the release does not boot before you update another host: `journalctl -b -1`'),
+    effects: [],
+  };
+}
+
+function checkNewest({ name }: Machine): Step {
+  return {
+    kind: 'newest_release',
+    question: BASH.lines('is_newest_release', { pending }),
+    commands: [...FETCH, { on: 'host', run: BASH.lines('reject_pending', { pending }) }],
+    fallback,
+    id: `newest-${name}`,
+    title: text('The host runs the newest release'),
+    hosts: [name],
+    expect: text('Another check for updates finds none.'),
+    look: LOOK,
+    seconds: 900,
+    back: text('none is needed: the host works with its current release'),
     effects: [],
   };
 }

@@ -10,6 +10,8 @@ run_apt() {
 
 # list_updates: the packages that an upgrade would install or configure. New ones are allowed, because each kernel has its own name.
 list_updates() {
+  # apt plans nothing while an installation is unfinished.
+  if [ -n "$(dpkg --audit)" ]; then echo 'an unfinished installation' && return; fi
   run_apt --simulate upgrade --with-new-pkgs | awk '/^(Inst|Conf) / && !seen[$2]++ { print $2 }'
 }
 
@@ -60,7 +62,7 @@ if grep -qx base-files <<< "$updates"; then
     exit 1
   fi
 fi
-run_apt --download-only upgrade --with-new-pkgs
+[ -n "$(dpkg --audit)" ] || run_apt --download-only upgrade --with-new-pkgs
 note_reboot
 touch /var/lib/kvorum/update-fetched
 HOST
@@ -84,7 +86,7 @@ flock 9
 log=/var/log/kvorum-update.log status=0
 {
   DEBIAN_FRONTEND=noninteractive UCF_FORCE_CONFFOLD=1 dpkg --force-confold --configure --pending || true
-  run_apt upgrade --with-new-pkgs || status=$?
+  { [ -z "$(dpkg --audit)" ] || finish_packages; } && run_apt upgrade --with-new-pkgs || status=$?
 } > "$log" 2>&1 9>&-
 note_reboot
 # The fix for a failure may be a newer package.

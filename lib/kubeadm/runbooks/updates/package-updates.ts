@@ -26,13 +26,16 @@ export const PACKAGE_UPDATER: Updater = {
       look: 'apt list --upgradable; ls /run | grep reboot-required',
     }),
   activate: (host, reboot) => [installUpdates(host), rebootIfNeeded(reboot)],
+  verify: () => [],
 };
 
 function installUpdates({ name }: Machine): Step {
   return {
     kind: 'install_updates',
     question: BASH.lines('is_install_updates', { functions: defineWithApt('list_updates', 'is_installing') }),
-    commands: BASH.commandsOf('do_install_updates', { functions: defineWithApt('note_reboot') }),
+    commands: BASH.commandsOf('do_install_updates', {
+      functions: `${defineWithApt('note_reboot')}\n${prelude('finish_packages')}`,
+    }),
     fallback,
     id: `install-${name}`,
     title: text('The packages of the host are up to date'),

@@ -90,6 +90,7 @@ function updateNode(updater: Updater, host: RunbookHost, rebootStep: Step, check
     ...checks,
     waitForNode(host),
     uncordon(host),
+    ...updater.verify(host),
   ];
 }
 

@@ -31,6 +31,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
         checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
         ...IMAGE_UPDATER.activate(host, reboot(cluster, host)),
         checkMasterHealth(cluster, host),
+        ...IMAGE_UPDATER.verify(host),
       ]),
     ],
   };

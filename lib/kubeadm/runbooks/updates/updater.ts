@@ -17,6 +17,8 @@ export interface Updater {
    * @param reboot The step that reboots the host unconditionally.
    */
   activate(host: Machine, reboot: Step): readonly Step[];
+  /** Checks that no further update has become available by the activation. It needs no drain. */
+  verify(host: Machine): readonly Step[];
 }
 
 /** The step that downloads a host's updates, once in a run. Its commands must end by touching /var/lib/kvorum/update-fetched. */

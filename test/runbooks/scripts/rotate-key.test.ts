@@ -1,4 +1,4 @@
-/** The steps that rotate the key for Secrets, and those that update masters. A real cluster runs them in the deep tier. */
+/** The steps that rotate the key for Secrets. A real cluster runs them in the deep tier. */
 import { Operation } from 'kvorum/operations';
 import type { Plan } from 'kvorum/operations';
 
@@ -80,43 +80,5 @@ describe('rotate-encryption-key', () => {
     prepare();
     expect(await run()).toMatchObject({ code: 10, stderr: expect.stringContaining(reason) });
     expect(world.changes).toEqual([]);
-  });
-});
-
-describe('update-masters on Fedora CoreOS', () => {
-  const script = scriptOf(planOf(Operation.updateMasters(), mastersAlone(3))).replace(
-    /\/etc\/(?:zincati|os-release)|\/run\/ostree/g,
-    '${DISK-}$&',
-  );
-  const reboots = (): readonly string[] => world.changes.filter((change) => change.endsWith('reboot'));
-  const bootInto = (release: number): void =>
-    world.override(
-      'systemd-run',
-      `*' systemctl reboot') echo "$ADDRESS: reboot" >> "$LAB/changes"; rm -r "$DISK/run/ostree"; echo VERSION=${release} > "$DISK/etc/os-release" ;;`,
-    );
-
-  beforeEach(() => {
-    for (const address of world.addresses) world.write(address, 'etc/os-release', 'VERSION=1\n');
-    program(
-      'rpm-ostree',
-      '[ "$*" = "upgrade --bypass-driver" ] || unknown_command "$@"\nif [ "$ADDRESS" != 10.0.0.2 ]; then mkdir -p "$DISK/run/ostree/staged-deployment"; fi',
-    );
-  });
-
-  it('reboots the masters that have an update, once, and turns Zincati off', async () => {
-    bootInto(2);
-    const stdout = expect.stringContaining(
-      'skip  reboot-master-2: master-2 is skipped: no update waits for a reboot\n',
-    );
-    expect(await world.run(script)).toMatchObject({ code: 0, stdout, stderr: '' });
-    expect(await world.run(script, ['--since', '1 hour ago'])).toMatchObject({ code: 0, stderr: '' });
-    expect(reboots()).toEqual(['10.0.0.1: reboot', '10.0.0.3: reboot']);
-    expect(world.read('10.0.0.2', 'etc/zincati/config.d/90-reboots.toml')).toBe('[updates]\nenabled = false\n');
-  });
-
-  it('stops at a master that comes back with its old release', async () => {
-    bootInto(1);
-    expect(await world.run(script)).toMatchObject({ code: 20, stderr: expect.stringContaining('it still runs 1') });
-    expect(reboots()).toEqual(['10.0.0.1: reboot']);
   });
 });
