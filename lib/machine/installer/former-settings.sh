@@ -1,15 +1,17 @@
 # --- what keeps running after its file has left the program
 
-# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter.
+# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter. A line `NAME` says that this is unknown.
 readonly SYSTEM_PARAMETERS=/var/lib/kvorum/system-parameters
 
 # parameter_names FILE...
 parameter_names() { sed -nE 's/^ *([a-z][^ =*]*) *=.*/\1/p' "$@" 2> /dev/null || true; }
 
+without_saved_parameters() { grep -vxFf <(cut -d = -f 1 "$SYSTEM_PARAMETERS" 2> /dev/null) || true; }
+
 # save_system_parameters FILE: call it before the file is loaded.
 save_system_parameters() {
   local name value
-  for name in $(parameter_names "$1" | grep -vxFf <(parameter_names "$SYSTEM_PARAMETERS")); do
+  for name in $(parameter_names "$1" | without_saved_parameters); do
     if value=$(sysctl --values "$name" 2> /dev/null); then printf '%s=%s\n' "$name" "$value" >> "$SYSTEM_PARAMETERS"; fi
   done
 }
@@ -22,8 +24,8 @@ restore_system_parameters() {
   while IFS= read -r line; do
     if grep -qxF -- "${line%%=*}" <<< "$names"; then
       printf '%s\n' "$line"
-    else
-      sysctl --quiet --write "$line" >&2 || warn "${line%%=*} has left the program, but keeps its value until the next boot"
+    elif [[ $line != *=* ]] || ! sysctl --quiet --write "$line" >&2; then
+      warn "${line%%=*} has left the program, but keeps its value until the next boot"
     fi
   done < "$SYSTEM_PARAMETERS" > "$SYSTEM_PARAMETERS.new"
   mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"

@@ -77,9 +77,21 @@ migrate_archives() {
   done
 }
 
+# Up to 0.4.0 nothing recorded what the kernel had before the program set a parameter.
+migrate_parameters() {
+  local file name
+  [ "$mode" = install ] || return 0
+  while read -r file; do
+    # The kernel does not have the values of a pending file yet.
+    ! has_changed "$file\$" || continue
+    for name in $(parameter_names "$file" | without_saved_parameters); do echo "$name" >> "$SYSTEM_PARAMETERS"; done
+  done < <(grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED")
+}
+
 # Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.
 migrate_state() {
   migrate_origins
   migrate_grants
   migrate_archives
+  migrate_parameters
 }

@@ -9,6 +9,7 @@ import {
   DataDisk,
   Hostname,
   KernelModules,
+  KernelParameters,
   LoginUser,
   MachineConfig,
   Quadlet,
@@ -16,6 +17,7 @@ import {
 } from 'kvorum/machine';
 import type { DataDiskProps, IMachinePart, LoginUserProps, QuadletProps } from 'kvorum/machine';
 
+import { PACKAGE_UPDATER } from '../../../lib/kubeadm/runbooks/updates/package-updates';
 import { requestPackages } from '../../../lib/machine/installer/requests';
 import { describeConformance, judge, skipWithout } from '../../judges/shared';
 import { DEBIAN, SSH_KEY } from '../../machine/cloud-clusters';
@@ -538,6 +540,32 @@ describeConformance("the installer's warning about what stays", {}, () => {
   });
 });
 
+describeConformance("the installer's kernel parameters", {}, () => {
+  const MOCKS = `mount -t tmpfs run /run; systemctl() { :; }; has_package() { :; }
+    sysctl() { case $2 in --write) echo "writes $3" >&2 ;; [a-z]*) echo former ;; esac; }`;
+  const install = (...names: string[]) => {
+    const parameters = Object.fromEntries(names.map((name) => [name, 1]));
+    return onHost(
+      names.length === 0 ? [] : [new KernelParameters({ parameters })],
+      `${MOCKS}; main install`,
+    ).stderr.trim();
+  };
+
+  it('get their former values when they leave the program', () => {
+    expect([install('vm.a'), install()]).toEqual(['', 'writes vm.a=former']);
+  });
+
+  it('are named if 0.4.0 has set them, also after their file has changed', () => {
+    install('vm.a');
+    shell('rm var/lib/kvorum/system-parameters');
+    expect(install('vm.a', 'vm.b')).toBe('');
+    expect(install().split('\n')).toEqual([
+      'warning: vm.a has left the program, but keeps its value until the next boot',
+      'writes vm.b=former',
+    ]);
+  });
+});
+
 describeConformance("the installer's packages", { judges: ['apt-ftparchive'] }, () => {
   beforeEach(() => {
     shell(String.raw`mkdir -p repo var/lib/{dpkg/{info,updates},apt/lists/partial} var/log/apt cache/archives/partial
@@ -576,5 +604,41 @@ describeConformance("the installer's packages", { judges: ['apt-ftparchive'] }, 
         .match(/(?<=^Unpacking )\w+/gm)!
         .toSorted(),
     ).toEqual(unpacked);
+  });
+
+  const updateHost = () => {
+    const host = { name: 'a', address: '' };
+    const [install] = PACKAGE_UPDATER.activate(host, PACKAGE_UPDATER.fetch(host));
+    const commands = [PACKAGE_UPDATER.fetch(host), install].flatMap((step) => step.commands);
+    const steps = commands.map(({ run }) => `(${run}\n) > /dev/null 2>&1`);
+    return `mount -t tmpfs run /run; mkdir -p /var/lib/kvorum; host=a\n${steps.join('\n')}\n${PACKAGE_UPDATER.pending}`;
+  };
+
+  it.each(['ok unpacked', 'reinstreq half-installed'])('are finished by update-hosts if one is %s', (state) => {
+    const outcome = onHost(
+      [],
+      `dpkg --unpack ${at('repo')}/{program,library}*.deb > /dev/null
+      sed -i '/^Package: library/,/^$/s/^Status: .*/Status: install ${state}/' /var/lib/dpkg/status
+      ${updateHost()}
+      dpkg-query --show --showformat '\${Status}\\n'; list_updates`,
+    );
+    expect(outcome).toEqual({ status: 0, stderr: '', stdout: Array(3).fill('install ok installed').join('\n') });
+  });
+
+  it.each([
+    [0, '0'],
+    [100, '1'],
+  ])('leave nothing for update-hosts to wait for if an update is phased to %i percent', (percent, version) => {
+    shell(`sed -i '/^Package: library/a Phased-Update-Percentage: ${percent}' repo/Packages
+      printf '%032d\\n' 1 > etc/machine-id
+      # In a chroot, apt installs every phased update.
+      echo 'Dir::Bin::ischroot "/bin/false";' >> etc/apt/apt.conf`);
+    const outcome = onHost(
+      [],
+      `dpkg --install ${at('repo')}/library*.deb > /dev/null; sed -i 's/^Version: 1/Version: 0/' /var/lib/dpkg/status
+      ${updateHost()}
+      dpkg-query --show --showformat '\${Version}\\n' library; list_updates`,
+    );
+    expect(outcome).toEqual({ status: 0, stderr: '', stdout: version });
   });
 });
