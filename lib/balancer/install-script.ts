@@ -5,6 +5,7 @@ import { SystemdDropIn } from '../systemd/unit';
 import type { BalancerHost } from './balancer-hosts';
 import { bareAddress } from './balancer-hosts';
 import source from './install.sh';
+import { interfaceWatcher, WATCHER_SCRIPT } from './services/interface-watcher';
 import {
   afterFirstChecks,
   CHECKED_AFTER,
@@ -13,6 +14,8 @@ import {
   KEEPALIVED_FILE,
   keepalivedService,
 } from './services/service-units';
+
+const UNITS = '/etc/systemd/system';
 
 /** Props of `installScript`. */
 export interface InstallScriptProps {
@@ -35,6 +38,7 @@ export function installScript({ cluster, host, caFiles }: InstallScriptProps): s
     new SystemdDropIn({ of: 'haproxy.service', name: '20-checked', ...afterFirstChecks(CHECKED_AFTER) }),
     new SystemdDropIn({ of: 'keepalived.service', name: '10-always', ...keepalivedService() }),
   ];
+  const watcher = interfaceWatcher();
   return withValues(source, {
     cluster: toPrintable(cluster),
     host: host.name,
@@ -44,30 +48,14 @@ export function installScript({ cluster, host, caFiles }: InstallScriptProps): s
     ca_checks: caFiles.map((file) => `[ -r ${file} ] || fail 'the CA of the cluster is missing: ${file}'`).join('\n'),
     haproxy_file: HAPROXY_FILE,
     keepalived_file: KEEPALIVED_FILE,
-    drop_ins: dropIns.flatMap(dropInLines).join('\n'),
+    unit_files: [
+      ...dropIns.flatMap(({ of, name, contents }) => installFileLines(`${UNITS}/${of}.d/${name}`, contents, 'units')),
+      ...installFileLines(`${UNITS}/${watcher.name}`, watcher.contents!, 'units'),
+      ...installFileLines(WATCHER_SCRIPT.path, WATCHER_SCRIPT.contents, 'watch-interfaces'),
+    ].join('\n'),
   });
 }
 
-function dropInLines({ of, name, contents }: SystemdDropIn): readonly string[] {
-  return [
-    '',
-    'cat > "$work/drop-in" << \'END\'',
-    contents.trimEnd(),
-    'END',
-    `install_file "$work/drop-in" /etc/systemd/system/${of}.d/${name} units`,
-  ];
-}
-
-/** The messages of the script, and their wording in kvorum 0.2. */
-const FORMER_WORDING = [
-  [': create it first', ': make it first'],
-  ['haproxy rejects', 'haproxy refuses'],
-  ['keepalived rejects', 'keepalived refuses'],
-  ['ones were restored', 'ones are back'],
-  ['keepalived are running', 'keepalived run'],
-] as const;
-
-/** The script as a lock may have recorded it. Other messages are no reason to run it again. */
-export function withFormerWording(script: string): string {
-  return FORMER_WORDING.reduce((text, [now, formerly]) => text.replace(now, formerly), script);
+function installFileLines(path: string, contents: string, unit: string): readonly string[] {
+  return ['', 'cat > "$work/file" << \'END\'', contents.trimEnd(), 'END', `install_file "$work/file" ${path} ${unit}`];
 }

@@ -63,7 +63,7 @@ put_back() {
 
 install_file "$here/haproxy.cfg" @haproxy_file@ haproxy
 install_file "$here/keepalived.conf" @keepalived_file@ keepalived
-# @drop_ins@
+# @unit_files@
 
 if ! [ -d /run/systemd/system ]; then
   echo 'systemd does not run here: start haproxy, then keepalived, by other means'
@@ -71,7 +71,7 @@ if ! [ -d /run/systemd/system ]; then
 fi
 
 case $changed in *units*) systemctl daemon-reload ;; esac
-for unit in haproxy keepalived; do
+for unit in haproxy watch-interfaces keepalived; do
   systemctl --quiet enable "$unit"
   case $changed in
     *"$unit"*) systemctl reload-or-restart "$unit" || true ;;

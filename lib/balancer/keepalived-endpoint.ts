@@ -1,4 +1,3 @@
-import { digestOf } from '../core/digest';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
@@ -26,7 +25,7 @@ import { defaultPrograms, fillEndpoint } from './endpoint-defaults';
 import type { BalancerEndpointProps } from './endpoint-props';
 import { BALANCER_ENDPOINT, givenOptions, validateName } from './endpoint-props';
 import { HaproxyService } from './services/haproxy-service';
-import { installScript, withFormerWording } from './install-script';
+import { installScript } from './install-script';
 import type { VirtualAddressProps } from './keepalived/virtual-address';
 import { validateAddress, VirtualAddress } from './keepalived/virtual-address';
 import { KeepalivedService } from './services/keepalived-service';
@@ -281,9 +280,6 @@ export class KeepalivedEndpoint implements IApiEndpoint {
       const caFiles = haproxy._caFiles();
       const script = installScript({ cluster: context.name, host, caFiles });
       const install = write('install.sh', script, 0o755);
-      const former = withFormerWording(script);
-      if (context.deployed?.objects[`file/${install.path}`] === digestOf(JSON.stringify(former), 12))
-        install._recordedContent = former;
       return {
         id,
         title: `Install the balancer on ${host.name}: copy the folder there, and run the script as root`,

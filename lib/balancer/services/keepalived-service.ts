@@ -9,6 +9,7 @@ import { SystemdDropIn } from '../../systemd/unit';
 import { containerFiles } from './container-unit';
 import { addHealthChecker, CHECKER_FILES, HEALTH_FILE, HEALTH_UNIT } from './health-checker';
 import { addInterfaceFinder, FINDER_FILES } from './interface-finder';
+import { interfaceWatcher, WATCHER_SCRIPT } from './interface-watcher';
 import { FOUND_ON_HOST } from '../keepalived/found-interface';
 import { Keepalived } from '../keepalived/keepalived';
 import { addProgramUnit, validateImage } from './program-unit';
@@ -114,6 +115,8 @@ export class KeepalivedService implements IMachinePart {
       capabilities: ['NET_ADMIN', 'NET_BROADCAST', 'NET_RAW'],
       openFiles: 1024,
     });
+    machine.addFile({ ...WATCHER_SCRIPT, mode: 0o644, overwrite: true });
+    machine.addUnit(interfaceWatcher());
     if (portToCheck !== undefined) addHealthChecker(machine, portToCheck);
     if (keepalived._addressToFind !== undefined) addInterfaceFinder(machine, keepalived._addressToFind);
   }

@@ -2,7 +2,7 @@
 # found-interface.sh FOLDER KEEPALIVED SCENARIO: runs in the namespaces that found-interface.test.ts makes.
 set -euo pipefail
 folder=$1 keepalived=$2
-declare -A pid_of
+declare -A pid_of watcher_of
 
 mount -t tmpfs none /run
 ip link add cluster up type bridge
@@ -12,10 +12,17 @@ add_master() {
   local host=m$1
   ip netns add "$host"
   ip link add "nat$1" up type veth peer name "$3" netns "$host"
-  ip link add "port$1" up master cluster type veth peer name "$2" netns "$host"
   ip -n "$host" address add 10.0.2.15/24 dev "$3"
-  ip -n "$host" address add "10.77.0.1$1/24" dev "$2"
-  for card in lo "$2" "$3"; do ip -n "$host" link set "$card" up; done
+  for card in lo "$3"; do ip -n "$host" link set "$card" up; done
+  add_card "$1" "$2"
+}
+
+# add_card NUMBER CARD [COMMAND...]: the command runs before the card has its address.
+add_card() {
+  ip link add "port$1" up master cluster type veth peer name "$2" netns "m$1"
+  "${@:3}"
+  ip -n "m$1" address add "10.77.0.1$1/24" dev "$2"
+  ip -n "m$1" link set "$2" up
 }
 
 # with_files HOST COMMAND...: runs in the mount namespace of `ip netns exec`. No haproxy runs, so its health check is replaced.
@@ -87,6 +94,44 @@ failover() {
   wait_for holds m1
   holders
 }
+
+# Stands for systemd, which runs the watcher and restarts keepalived for it.
+recreated() {
+  local number
+  printf '#!/bin/sh\necho "$*" > "$RESTARTS"\n' | install -D /dev/stdin "$folder/bin/systemctl"
+  for number in 1 2 3; do
+    add_master "$number" eth1 eth0
+    start "m$number"
+    RESTARTS=$folder/m$number.restart PATH=$folder/bin:$PATH ip netns exec "m$number" "${ON_HOST[@]}" "m$number" \
+      bash /etc/kvorum/watch-interfaces/watch.sh > /dev/null &
+    watcher_of[m$number]=$!
+  done
+  wait_for holds m1
+  wait_for has_heard_master m3
+  # Another interface does not concern keepalived.
+  ip link delete nat1
+  ip link add nat1 up type veth peer name eth0 netns m1
+  for number in 3 2 1; do
+    ip link delete "port$number"
+    add_card "$number" eth1 expect_no_restart "m$number"
+    wait_for test -s "$folder/m$number.restart"
+    stop "m$number"
+    start "m$number"
+  done
+  sort -u "$folder"/m?.restart
+  wait_for is_held_once
+  echo 'one master holds it'
+}
+# The watcher has looked twice once it runs its third `sleep`.
+expect_no_restart() {
+  local sleeping previous=''
+  for _ in 1 2 3; do
+    until sleeping=$(pgrep -P "${watcher_of[$1]}" -x sleep) && [ "$sleeping" != "$previous" ]; do sleep 0.1; done
+    previous=$sleeping
+  done
+  [ ! -e "$folder/$1.restart" ] || echo "$1 was restarted too early"
+}
+is_held_once() { [ "$(holders | wc -l)" = 1 ]; }
 
 missing_file() {
   add_master 1 eth1 eth0

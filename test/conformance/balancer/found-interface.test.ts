@@ -50,6 +50,10 @@ describeConformance('keepalived finds the interface of the virtual IP', { judges
     expect(await play('failover')).toEqual(['m1 eth1', 'm2 ens19', 'm3 enp3s0', 'm1 eth0']);
   });
 
+  it('it returns after the interface of every master has been recreated', async () => {
+    expect(await play('recreated')).toEqual(['try-restart --no-block keepalived.service', 'one master holds it']);
+  });
+
   it('keepalived does not start without the file that names the interface', async () => {
     expect(await play('missing_file')).toEqual([expect.stringContaining('interface.conf'), 'keepalived has stopped']);
   });
