@@ -9,7 +9,7 @@ import type { ConfiguredHost, HostPlan } from '../roles/plans';
 import { generatedValuesOf } from './generated-values';
 import { importedObjects } from './imported-objects';
 import { OutputDigests } from './output-digests';
-import { recordedMachines } from './recorded-machines';
+import { recordedMachines, recordedServices } from './recorded-machines';
 import { digestsOfFiles, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 import { unsentObjects } from './unsent-objects';
 import { hideGeneratedValues } from './written-objects';
@@ -42,6 +42,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
   const imported = importedObjects(context, descriptions.find((one) => one._mayBeImported)?._mayBeImported);
+  const services = recordedServices(machines);
   const digests = new OutputDigests(context.deployed, descriptions);
   const defaulted = descriptions.flatMap(({ _defaulted = [] }) => _defaulted);
   const record: ClusterRecord = {
@@ -78,6 +79,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     unsent: unsentObjects(context, network, imported),
     ...(imported === undefined ? {} : { imported }),
     ...(machines.length === 0 ? {} : { machines: recordedMachines(machines, digests) }),
+    ...(services.length === 0 ? {} : { services }),
   };
   return withUnknown(
     record,

@@ -1,5 +1,6 @@
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { entriesOf } from '../machine/config/config-entries';
+import { listRestartableServices } from '../machine/installer/restarts';
 import type { ConfiguredHost } from '../roles/plans';
 import type { OutputDigests } from './output-digests';
 
@@ -21,4 +22,10 @@ export function recordedMachines(
       return [name, others.length === 0 && byHost.size === machines.length ? first : Object.fromEntries(byHost)];
     }),
   );
+}
+
+/** The services that an installer restarts on any of the hosts. */
+export function recordedServices(machines: readonly ConfiguredHost[]): readonly string[] {
+  const installed = machines.filter(({ config }) => config.os.setup === 'installer');
+  return [...new Set(installed.flatMap(({ config }) => listRestartableServices(config.toButane())))].sort();
 }

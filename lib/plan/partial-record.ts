@@ -90,6 +90,7 @@ class PartialRecord {
       unsent: after.unsent,
       imported: after.imported,
       machines: this.machines(objects),
+      services: after.services,
     }) as ClusterRecord;
     const known = withKnown(record, ['unsent', 'imported', ...Object.keys(fields)]);
     return withZones(known, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);

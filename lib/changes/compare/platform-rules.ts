@@ -38,7 +38,7 @@ export interface PlatformRules {
   /** The effect of adding or removing an object. */
   readonly presenceEffect?: (key: string, records: Records) => Partial<Verdict> | undefined;
   /** The effect of changing a machine config. `entries` are the paths and unit names that differ. */
-  readonly machineConfigEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
+  readonly machineConfigEffect?: (records: Records, host: string, entries: readonly string[]) => Verdict | undefined;
   /** What delivers a row, if the kind of its target does not tell. */
   readonly delivery?: (row: DraftRow, records: Records) => RowDelivery | undefined;
   /** Whether the rows of a plan can be delivered while a worker does not answer. */

@@ -214,6 +214,12 @@ export interface ClusterRecord {
    */
   readonly machines?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
+   * The services that a host update restarts if their files change, such as `containerd`. A plan names them in a host's row.
+   *
+   * @default - none
+   */
+  readonly services?: readonly string[];
+  /**
    * Digests of the keys that are needed to read the cluster's data, by file name, and of the certificates of its CAs.
    *
    * @default - no change has been accepted yet with access to the keys
@@ -301,6 +307,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   namespaces: optional(map(text())),
   preexisting: optional(list(text())),
   machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
+  services: optional(list(text())),
   keys: optional(map(text(DIGEST))),
   moved: optional(map(text())),
   accepted: optional(object<Acceptance>({ plan: optional(text()), byHand: optional(text()) })),

@@ -32,7 +32,9 @@ function effectOfEntries(comparison: Comparison, host: string): Partial<Verdict>
   const entries = keysOfBoth(from, to).filter(
     (name) => entryDigest(from[name], host) !== entryDigest(to[name], host) && !mayBeOfOthers(name),
   );
-  const verdict = firstResult(comparison.platforms, (platform) => platform.machineConfigEffect?.(entries, comparison));
+  const verdict = firstResult(comparison.platforms, (platform) =>
+    platform.machineConfigEffect?.(comparison, host, entries),
+  );
   return verdict ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
 }
 

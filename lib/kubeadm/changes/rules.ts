@@ -1,7 +1,7 @@
 import { needsRunbook } from '../../changes/compare/field-effects';
 import type { InterruptionRules, PlatformRules, Records, RowDelivery } from '../../changes/compare/platform-rules';
 import { changedFields } from '../../changes/compare/recorded-fields';
-import { kindOf } from '../../changes/lock/object-keys';
+import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import { listLeavingWorkers } from '../../changes/rows/hosts';
 import type { DraftRow } from '../../changes/target';
@@ -57,9 +57,11 @@ export const KUBEADM_RULES = {
       ),
       records,
     ),
-  presenceEffect: (key, { after }) =>
-    kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? machineConfigEffect(after, []) : undefined,
-  machineConfigEffect: (entries, { after }) => machineConfigEffect(after, entries),
+  presenceEffect: (key, records) =>
+    kindOf(key) === MACHINE && Object.hasOwn(records.after.objects, key)
+      ? machineConfigEffect(records, nameOf(key), [])
+      : undefined,
+  machineConfigEffect,
   // The files repeat settings that have their own rows, and are recorded with those.
   hidesFile: (key, _, { before, after }) =>
     SETTINGS_FILE.test(key) && changedFields(before, after).some((field) => field.startsWith('kubeadm ')),

@@ -33,7 +33,11 @@ it('a kubelet setting is a row for apply.sh', () => {
   const { app, code, text } = changed(program({}, { workers: [{ ...worker, kubelet: { maxPods: 50 } }] }), lock);
   expect([code, text.match(/^ +~ .*/gm)]).toEqual([
     2,
-    [expect.stringMatching(/machine w1 +apply.sh delivers it, to one host at a time; \/etc\/kvorum\/patches\/kubelet/)],
+    [
+      expect.stringMatching(
+        /machine w1 +apply.sh delivers it, to one host at a time; restarts kubelet; \/etc\/kvorum\/patches\/kubelet/,
+      ),
+    ],
   ]);
   expect(kvorum('plan', '--lock', lock, '--output', app.kvorumOutdir).out).toContain('run apply.sh');
 });
@@ -41,10 +45,19 @@ it('a kubelet setting is a row for apply.sh', () => {
 it.each([
   [['/etc/hosts'], '/etc/hosts'],
   [['/etc/hosts', '/etc/kvorum/join.sh'], '/etc/hosts; only for new machines: /etc/kvorum/join.sh'],
-  [['/etc/hosts', 'containerd.service'], 'restarts the container runtime; /etc/hosts, containerd.service'],
-  [['/etc/containerd/config.toml'], 'restarts the container runtime; /etc/containerd/config.toml'],
+  [['/etc/hosts', 'containerd.service'], 'restarts containerd; /etc/hosts, containerd.service'],
+  [['/etc/containerd/config.toml'], 'restarts containerd; /etc/containerd/config.toml'],
+  [
+    ['/etc/kvorum/kubelet-flags', '/etc/chrony/chrony.conf'],
+    expect.stringMatching(/^restarts kubelet, the time service; /),
+  ],
+  [['/etc/keepalived/keepalived.conf'], '/etc/keepalived/keepalived.conf'],
 ])('the row for %j has the note: %s', (entries, note) => {
-  expect(machineConfigEffect(recordOf(program()), entries)).toEqual({ effect: 'needs apply.sh', note });
+  const record = recordOf(program());
+  expect(machineConfigEffect({ before: record, after: record }, 'w1', entries)).toEqual({
+    effect: 'needs apply.sh',
+    note,
+  });
 });
 
 it('a removed worker and a new flag are rejected with the edit that comes first', () => {

@@ -3,6 +3,7 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { JOIN_FILES, JOIN_UNITS } from '../../../../lib/kubeadm/facts/paths';
+import { TIME_SERVICE } from '../../../../lib/machine/installer/restarts';
 import { must } from '../../../judges/run';
 import { describeConformance, skipWithout } from '../../../judges/shared';
 import type { Change, Outcome } from '../../../kubeadm/law/changes';
@@ -97,6 +98,16 @@ function findProblems(before: Host, changed: Host, created: Host): readonly stri
   ];
 }
 
+function announcedRestarts(rows: Output['rows'], host: string): readonly string[] {
+  const note = rows.find(({ target }) => target.name === `machine/${host}`)?.note ?? '';
+  return [...note.matchAll(/\brestarts ([^;]+)/g)].flatMap(([, names]) => names.split(', ')).sort();
+}
+
+function seenRestarts({ restarted }: Host): readonly string[] {
+  const names = restarted.flatMap((unit) => /^(.+)\.service$/.exec(unit)?.[1] ?? []);
+  return [...new Set(names.map((name) => name.replace(/^(?:chrony|systemd-timesyncd)$/, TIME_SERVICE)))].sort();
+}
+
 describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
   const synth = useProject();
   const withOutcome = (wanted: Outcome) =>
@@ -106,7 +117,8 @@ describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
   async function expectDelivery({ before, after, stays }: Change): Promise<void> {
     const [first, second] = [synth(before), synth(after)];
     const installers = ({ read }: Output) => HOSTS.map((host) => read(`hosts/${host}/install.sh`)).join('');
-    const deliveries = synth(after, first).rows.map(({ delivery }) => delivery);
+    const { rows } = synth(after, first);
+    const deliveries = rows.map(({ delivery }) => delivery);
     if (installers(first) === installers(second)) return expect(deliveries).not.toContain('host update');
 
     const [[start, changed, reverted], [created]] = await Promise.all([deliver(first, second, first), deliver(second)]);
@@ -118,6 +130,10 @@ describeConformance('changes on mock hosts', { judges: ['visudo'] }, () => {
       ),
     ]);
     expect(problems.filter((problem) => stays?.test(problem) !== true)).toEqual([]);
+    const rowsOfRevert = synth(before, second).rows;
+    expect(HOSTS.map((host) => [announcedRestarts(rows, host), announcedRestarts(rowsOfRevert, host)])).toEqual(
+      HOSTS.map((_, i) => [seenRestarts(changed.hosts[i]), seenRestarts(reverted.hosts[i])]),
+    );
     if (HOSTS.some((_, i) => differences(start.hosts[i], created.hosts[i]).length > 0))
       expect(deliveries).toContain('host update');
   }
