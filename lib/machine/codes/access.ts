@@ -57,6 +57,16 @@ export const ACCESS = {
     fix: 'write commands as absolute paths with their arguments, and users as names',
     source: 'sudoers(5)',
   }),
+  wildcardForSudoRs: defineFinding('machine', {
+    code: 'KV5769',
+    level: 'error',
+    advice: true,
+    title: 'sudo-rs cannot read an argument of a sudo rule',
+    explanation:
+      'From 25.10 on, the sudo of Ubuntu is sudo-rs. It has no way to write a literal *, ? or [ in an argument, and ignores such a rule.',
+    fix: 'allow a script that runs the command, or acknowledge this if your hosts use the original sudo',
+    source: 'sudo-rs 0.2.15',
+  }),
   rootsFolder: defineFinding('machine', {
     code: 'KV5768',
     level: 'warning',

@@ -317,6 +317,15 @@ export class MachineOs {
   }
 
   /**
+   * Whether this is the given Ubuntu release, such as 25.10, or a later one.
+   *
+   * @internal
+   */
+  public _isUbuntuFrom(release: string): boolean {
+    return this.name === 'Ubuntu' && this.installerRelease! >= release;
+  }
+
+  /**
    * The problem with a field that only a later specification supports.
    *
    * @internal

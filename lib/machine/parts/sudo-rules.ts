@@ -61,6 +61,8 @@ export interface SudoRulesProps {
   readonly name?: string;
 }
 
+const FIRST_UBUNTU_WITH_SUDO_RS = '25.10';
+
 const PROPS = object<SudoRulesProps>({
   rules: required(
     list(
@@ -106,10 +108,22 @@ export class SudoRules implements IMachinePart {
     const contents = this.rules.map((rule) => `${ruleText(rule)}\n`).join('');
     machine.addFile({ path: `/etc/sudoers.d/${this.name}`, overwrite: true, contents, mode: 0o440 });
     for (const rule of this.rules) {
+      if (machine.os._isUbuntuFrom(FIRST_UBUNTU_WITH_SUDO_RS)) rejectWildcards(machine, rule);
       if (rule.noPassword !== true || rule.commands !== 'ALL') continue;
       const given = whoOf(rule);
       machine.addFinding(ACCESS.passwordlessRoot, { message: 'everything is allowed without a password', given });
     }
+  }
+}
+
+function rejectWildcards(machine: IMachine, { commands }: SudoRule): void {
+  if (commands === 'ALL') return;
+  for (const arg of commands.flatMap(({ args = [] }) => args).filter((one) => /[*?[]/.test(one))) {
+    machine.addFinding(ACCESS.wildcardForSudoRs, {
+      message: `the sudo of ${machine.os.toString()} would ignore the rule with this argument`,
+      given: show(arg),
+      allowed: 'an argument without * ? [',
+    });
   }
 }
 
@@ -128,9 +142,9 @@ function commandText({ program, args }: SudoCommand): string {
   return [program, ...(args.length === 0 ? ['""'] : args.map(escapeArgument))].join(' ');
 }
 
-/** Escapes the characters that sudo interprets in arguments, including glob(7) wildcards. Quotes are literal. */
+/** Escapes the characters that sudo interprets in arguments, including glob(7) wildcards. Quotes are literal, and so are `!` and `]` without a `[`. */
 function escapeArgument(arg: string): string {
-  return arg.replace(/[,:=*?[\]!#]/g, '\\$&');
+  return arg.replace(/[,:=*?[#]/g, '\\$&');
 }
 
 function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {

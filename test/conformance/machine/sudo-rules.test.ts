@@ -96,7 +96,7 @@ describeConformance('sudo rules, read by sudo itself', { judges: ['visudo'] }, (
       Cmnd_Specs.flatMap(({ Commands }) => Commands.map((c) => c.command)),
     );
     // Wildcards keep the backslash that takes their meaning away.
-    expect(commands).toEqual(wanted.map((arg) => `/usr/bin/x ${arg.replace(/[*?[\]!]/g, '\\$&')}`));
+    expect(commands).toEqual(wanted.map((arg) => `/usr/bin/x ${arg.replace(/[*?[]/g, '\\$&')}`));
   });
 
   it('visudo rejects an invalid rule', async () => {

@@ -116,7 +116,18 @@ describe('SudoRules', () => {
 
   it("escape sudo's special characters in arguments", () => {
     const commands = [{ program: '/bin/x', args: ['a,b:c=d', '*', '!', '#1', `it's`, '"x"', '$HOME'] }];
-    expect(rule({ commands })).toBe('ops ALL=(root) PASSWD: /bin/x a\\,b\\:c\\=d \\* \\! \\#1 it\'s "x" $HOME\n');
+    expect(rule({ commands })).toBe('ops ALL=(root) PASSWD: /bin/x a\\,b\\:c\\=d \\* ! \\#1 it\'s "x" $HOME\n');
+  });
+
+  it.each([
+    ['26.04', 'a*', ['KV5769']],
+    ['25.10', '[a]', ['KV5769']],
+    ['26.04', 'a!]', []],
+    ['24.04', 'a*', []],
+  ])('on Ubuntu %s, the argument %s gives %j', (release, arg, codes) => {
+    const part = make({ commands: [{ program: '/bin/x', args: [arg] }] });
+    const found = codesFound(machineWith([part], { os: MachineOs.ubuntu({ release }) }));
+    expect(found.filter((code) => code === 'KV5769')).toEqual(codes);
   });
 
   it('are rejected if they would make sudo reject all of its files', () => {
