@@ -37,7 +37,8 @@ export function validateInstalledHosts(plan: ClusterPlan): readonly Diagnostic[]
   });
 }
 
-const PACKAGES = ['containerd', 'runc', 'haproxy', 'keepalived'];
+// The package systemd restarts systemd-networkd itself, whatever needrestart's list says.
+const PACKAGES = ['containerd', 'runc', 'haproxy', 'keepalived', 'systemd'];
 const SERVICES = ['containerd', 'kubelet', 'haproxy', 'keepalived', 'systemd-networkd'];
 
 /** Automatic updates run on all hosts in the same hour. They must not restart the control plane or its address. */
