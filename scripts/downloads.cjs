@@ -1,4 +1,4 @@
-// Checks that the addresses in docs/contributing/downloads.md exist. It needs a network, and downloads no content.
+// Checks that the addresses in docs/contributing/downloads.md exist, and reports newer patch releases. It needs a network, and downloads no content.
 //   node scripts/downloads.cjs [PAGE]
 /* global AbortSignal, fetch, URLSearchParams */
 const { readFileSync } = require('node:fs');
@@ -7,6 +7,9 @@ const { join } = require('node:path');
 const PAGE = join(__dirname, '../docs/contributing/downloads.md');
 const TIMEOUT_MS = 30_000;
 const IMAGE = /^([^/]+)\/([^:]+):([\w.-]+)$/;
+const VERSION = /(\d+\.\d+\.)(\d+)/;
+/** Projects skip patch numbers, so the search ends only after this many are missing in a row. */
+const MISSING_PATCHES = 3;
 const MANIFEST_TYPES = [
   'application/vnd.oci.image.index.v1+json',
   'application/vnd.oci.image.manifest.v1+json',
@@ -66,13 +69,37 @@ async function check(address) {
   }
 }
 
+/** The first version after an address's host name. */
+function versionIn(address) {
+  return VERSION.exec(address.replace(/^(?:https?:\/\/)?[^/]*/, ''))?.[0];
+}
+
+/** The newest patch release for which the address exists. Undefined if that is `version`. */
+async function findNewerPatch(address, version) {
+  const [, series, patch] = VERSION.exec(version);
+  let newest = Number(patch);
+  for (let next = newest + 1; next <= newest + MISSING_PATCHES; next++) {
+    const [result] = await check(address.replaceAll(version, series + next));
+    if (result === 'ok') newest = next;
+  }
+  return newest === Number(patch) ? undefined : series + newest;
+}
+
 async function main(page) {
-  const addresses = readRows(page).flatMap((row) => row.addresses);
-  if (addresses.length === 0) throw new Error(`${page} has no addresses`);
-  for (const address of addresses) {
-    const [result, reason] = await check(address);
-    console.log(`${result.padEnd(4)} ${address}${reason === undefined ? '' : `: ${reason}`}`);
-    if (result === 'FAIL') process.exitCode = 1;
+  const rows = readRows(page);
+  if (rows.every(({ addresses }) => addresses.length === 0)) throw new Error(`${page} has no addresses`);
+  for (const { name, addresses } of rows) {
+    const probed = new Set([undefined]);
+    for (const address of addresses) {
+      const [result, reason] = await check(address);
+      console.log(`${result.padEnd(4)} ${address}${reason === undefined ? '' : `: ${reason}`}`);
+      if (result === 'FAIL') process.exitCode = 1;
+      const version = versionIn(address);
+      if (result !== 'ok' || probed.has(version)) continue;
+      probed.add(version);
+      const newer = await findNewerPatch(address, version);
+      if (newer !== undefined) console.log(`OLD  ${name} ${version}: the newest patch release is ${newer}`);
+    }
   }
 }
 

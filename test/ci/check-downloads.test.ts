@@ -20,9 +20,13 @@ const server = createServer(({ url = '', headers }, response) => {
   } else if (repository?.startsWith('guarded/') && headers.authorization !== `Bearer repository:${repository}:pull`) {
     response.writeHead(401, { 'www-authenticate': `Bearer realm="http://${host()}/token",service="mock"` }).end();
   } else if (repository !== undefined) {
-    response.writeHead(tag === '1.0' && headers.accept!.includes('oci.image.index') ? 200 : 404).end();
+    response
+      .writeHead(['1.0', '1.2.3-0', '1.2.4-0'].includes(tag) && headers.accept!.includes('oci.image.index') ? 200 : 404)
+      .end();
   } else if (pathname.startsWith('/release/')) {
     response.writeHead(302, { location: pathname.replace('release', 'storage') }).end();
+  } else if (/^\/v(2\.3\.[4569])\/tool-\1\.(?:amd64|arm64)$/.test(pathname)) {
+    response.end();
   } else if (pathname === '/cut') {
     response.destroy();
   } else if (pathname.startsWith('/storage/amd64')) {
@@ -63,6 +67,16 @@ it('reports every address that fails', async () => {
     'FAIL HOST/guarded/app:2.0: HTTP status 404',
     'FAIL HOST/guarded/private:1.0: HTTP status 403',
     'ok   HOST/open/app:1.0',
+  ]);
+});
+
+it('names the newest patch release once, also after a gap', async () => {
+  const addresses = ['http://HOST/v2.3.4/tool-2.3.4.{amd64,arm64}', 'http://HOST/v2.3.9/tool-2.3.9.amd64'];
+  const lines = await check(...addresses, 'HOST/open/app:1.2.3-0');
+  expect(lines.filter((line) => !String(line).startsWith('ok'))).toEqual([
+    0,
+    'OLD  name 2.3.4: the newest patch release is 2.3.9',
+    'OLD  name 1.2.3: the newest patch release is 1.2.4',
   ]);
 });
 
