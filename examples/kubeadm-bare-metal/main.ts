@@ -50,14 +50,13 @@ export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
   return new MultiMasterCluster(app, 'lab', {
     replicas: 3,
     distribution: new Kubeadm({
-      // The newest minor version for which containerd lists the release in this image.
-      kubernetesVersion: KubernetesVersion.of('1.35.4'),
+      kubernetesVersion: KubernetesVersion.of('1.36.8'),
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/lab'),
       network: ClusterNetwork.flannel(),
     }),
     infrastructure: new ExistingHosts({
-      os: MachineOs.flatcar({ release: '4593.2.5' }),
+      os: MachineOs.flatcar({ release: '4757.2.6' }),
       platform: 'qemu',
       parts: everyMachine(sshKey),
       masters: masters.map(withNetwork),

@@ -31,13 +31,13 @@ const noPassword: IMachinePart = {
 const sshKey = SSH_KEY_PLACEHOLDER;
 
 const time = new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] });
-const FLATCAR_IMAGE = 'https://stable.release.flatcar-linux.net/amd64-usr/4593.2.5/flatcar_production_qemu_image.img';
+const FLATCAR_IMAGE = 'https://stable.release.flatcar-linux.net/amd64-usr/4757.2.6/flatcar_production_qemu_image.img';
 
 /** What depends on the operating system. */
 const systems = {
   alt: {
     machines: {
-      os: MachineOs.altContainer({ contains: { kubernetes: '1.36.3' } }),
+      os: MachineOs.altContainer({ contains: { kubernetes: '1.36.8' } }),
       // Put in what `sha256sum images/k8s.qcow2` prints.
       image: { file: 'images/k8s.qcow2', sha256: '0'.repeat(64) },
       parts: [
@@ -48,13 +48,13 @@ const systems = {
       ],
     },
     kubeadm: {
-      kubernetesVersion: KubernetesVersion.of('1.36.3'),
+      kubernetesVersion: KubernetesVersion.of('1.36.8'),
       runtime: ContainerRuntime.crio({ storageDriver: 'btrfs' }),
     },
   },
   flatcar: {
     machines: {
-      os: MachineOs.flatcar({ release: '4593.2.5' }),
+      os: MachineOs.flatcar({ release: '4757.2.6' }),
       image: { url: FLATCAR_IMAGE, checksumsUrl: `${FLATCAR_IMAGE}.DIGESTS` },
       parts: [
         // Flatcar's own user, who can already use sudo without a password.
@@ -62,8 +62,7 @@ const systems = {
         time,
       ],
     },
-    // The newest minor version for which containerd lists the release in this image.
-    kubeadm: { kubernetesVersion: KubernetesVersion.of('1.35.4') },
+    kubeadm: { kubernetesVersion: KubernetesVersion.of('1.36.8') },
   },
 };
 

@@ -13,7 +13,7 @@ import { BalancerPrograms } from './programs';
 const PORT = 7445;
 const IN_IMAGE = BalancerPrograms.inImage();
 const PACKAGES = BalancerPrograms.packages();
-const BAKERY = BalancerPrograms.bakery({ haproxy: { version: '3.4.2' }, keepalived: { version: '2.3.1' } });
+const BAKERY = BalancerPrograms.bakery({ haproxy: { version: '3.4.9' }, keepalived: { version: '2.3.4' } });
 
 /** Values for the props that an endpoint leaves out. */
 export interface EndpointDefaults {

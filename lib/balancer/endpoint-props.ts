@@ -35,7 +35,7 @@ export interface BalancerEndpointProps extends BalancerOptions {
    * Where haproxy and keepalived come from. `BalancerHosts` use their own packages.
    *
    * @default - as in the surrounding node-local endpoint; otherwise the image if it contains them, packages on Debian and
-   * Ubuntu, and the bakery's haproxy 3.4.2 and keepalived 2.3.1 on Flatcar
+   * Ubuntu, and the bakery's haproxy 3.4.9 and keepalived 2.3.4 on Flatcar
    */
   readonly programs?: BalancerPrograms;
 }

@@ -116,12 +116,9 @@ it('prompts for values that no option sets', () => {
   expect(readFileSync(at('new/cluster.ts'), 'utf8')).toMatch(/replicas: 5,[^]*new Kubeadm[^]*new YandexCloud/);
 });
 
-it.each([
-  ['debian', '1.36.3'],
-  ['flatcar', '1.35.4'],
-])('gives %s Kubernetes %s', (os, version) => {
+it.each(['debian', 'flatcar'])('gives %s Kubernetes 1.36.8', (os) => {
   kvorum('init', at('new'), '--yes', '--os', os);
-  expect(readFileSync(at('new/cluster.ts'), 'utf8')).toContain(`KubernetesVersion.of('${version}')`);
+  expect(readFileSync(at('new/cluster.ts'), 'utf8')).toContain("KubernetesVersion.of('1.36.8')");
 });
 
 describe('the SSH key', () => {

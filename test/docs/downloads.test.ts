@@ -39,7 +39,7 @@ const findAddresses = (text: string): readonly string[] =>
   (text.match(URL_OR_IMAGE) ?? []).filter((address) => !NO_DOWNLOAD.test(address));
 
 function programOfInit(os: Choices['os'], infrastructure: Choices['infrastructure']): string {
-  const release = os === 'flatcar' ? NEW_PROGRAM.flatcar : NEW_PROGRAM.kubeadm;
+  const release = NEW_PROGRAM.kubeadm;
   const usual = { name: 'a', cluster: 'prod', distribution: 'kubeadm', masters: 3, ci: 'none', esm: false } as const;
   return clusterProgram({ ...usual, release, os, infrastructure });
 }

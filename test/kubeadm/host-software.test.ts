@@ -151,6 +151,22 @@ it.each<[string, Program, readonly string[]]>([
   expect([...warnings(program)].sort()).toEqual(expected);
 });
 
+it.each([
+  ['26.04', undefined, true],
+  ['25.10', '2.3.7', true],
+  ['26.04', '2.2.10', true],
+  ['26.04', '2.3.8', false],
+  ['26.04', '2.5.0', false],
+  ['24.04', undefined, false],
+])('Ubuntu %s with containerd %s gets the warning about AppArmor: %s', (ubuntu, version, isWarned) => {
+  const runtime =
+    version === undefined
+      ? ContainerRuntime.containerdPackage()
+      : ContainerRuntime.containerdRelease({ ...release, containerd: { version } });
+  const found = warnings({ ...DEBIAN, os: MachineOs.ubuntu({ release: ubuntu }), runtime });
+  expect(found.includes('KV6706 distribution.runtime')).toBe(isWarned);
+});
+
 it('rejects sources that the system or the endpoint cannot use', () => {
   expect(warnings({ ...FLATCAR, runtime: DEBIAN.runtime! })).toContain('KV5651');
   expect(warnings({ ...FEDORA, balancer: FLATCAR.balancer })).toContain('KV5659');

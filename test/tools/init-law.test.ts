@@ -85,7 +85,7 @@ const KUBEADM = CHOICES.infrastructure.flatMap((infrastructure) =>
     // The cloud has no public image of Flatcar.
     .filter((os) => infrastructure !== 'yandex' || os !== 'flatcar')
     .map((os): Choices => {
-      const release = os === 'flatcar' ? NEW_PROGRAM.flatcar : NEW_PROGRAM.kubeadm;
+      const release = NEW_PROGRAM.kubeadm;
       return { ...USUAL, distribution: 'kubeadm', infrastructure, os, release };
     }),
 );

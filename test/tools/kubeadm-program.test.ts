@@ -59,9 +59,9 @@ it.each<Partial<Choices>>([
   {},
   { masters: 1 },
   { masters: 5, os: 'ubuntu' },
-  { os: 'flatcar', release: NEW_PROGRAM.flatcar },
+  { os: 'flatcar' },
   { infrastructure: 'libvirt' },
-  { infrastructure: 'libvirt', os: 'flatcar', release: NEW_PROGRAM.flatcar },
+  { infrastructure: 'libvirt', os: 'flatcar' },
   { infrastructure: 'yandex' },
 ])('with %j, it asks only for a storage for backups', (choices) => {
   // A user does what the comment about quotas says.
@@ -70,18 +70,18 @@ it.each<Partial<Choices>>([
 });
 
 it.each([
-  ['1.31.4', '2.0.11'],
-  ['1.34.3', '2.0.11'],
-  ['1.35.4', '2.2.7'],
-  ['1.36.3', '2.3.4'],
-  ['1.37.2', '2.3.4'],
+  ['1.31.4', '2.0.15'],
+  ['1.34.3', '2.0.15'],
+  ['1.35.4', '2.3.9'],
+  ['1.36.3', '2.3.9'],
+  ['1.37.2', '2.3.9'],
 ])('Kubernetes %s gets containerd %s', (release, version) => {
   expect(clusterProgram({ ...USUAL, release })).toContain(`containerd: { version: '${version}' }`);
 });
 
 it("Flatcar's containerd supports the Kubernetes version of its program", () => {
-  expect(clusterProgram({ ...USUAL, os: 'flatcar' })).toContain("release: '4593.2.5'");
+  expect(clusterProgram({ ...USUAL, os: 'flatcar' })).toContain("release: '4757.2.6'");
   // The containerd of that release.
-  expect(supportsContainerd(KubernetesVersion.of(NEW_PROGRAM.flatcar), '2.1.5')).toBe(true);
+  expect(supportsContainerd(KubernetesVersion.of(NEW_PROGRAM.kubeadm), '2.3.5')).toBe(true);
   expect(supportsContainerd(KubernetesVersion.of(NEW_PROGRAM.kubeadm), '2.1.5')).toBe(false);
 });

@@ -125,7 +125,7 @@ export const COMMANDS = {
       release: {
         type: 'string',
         value: 'VERSION',
-        description: `which Deckhouse release or Kubernetes version (default ${NEW_PROGRAM.deckhouse}, or ${NEW_PROGRAM.kubeadm}; on Flatcar ${NEW_PROGRAM.flatcar})`,
+        description: `which Deckhouse release or Kubernetes version (default ${NEW_PROGRAM.deckhouse}, or ${NEW_PROGRAM.kubeadm})`,
       },
       masters: {
         type: 'string',

@@ -76,7 +76,7 @@ function collectChoices(values: Args<'init'>['values'], name: string, ask: Ask |
   if (os === 'flatcar' && infrastructure === 'yandex') {
     throw new UsageError('Yandex Cloud has no public Flatcar image: use --os debian or --os ubuntu');
   }
-  const usual = NEW_PROGRAM[os === 'flatcar' ? os : distribution];
+  const usual = NEW_PROGRAM[distribution];
   const release = checkedRelease(distribution, values.release ?? ask?.('which release?', usual, undefined) ?? usual);
   const hasVirtualIp = distribution === 'kubeadm' && infrastructure !== 'yandex';
   const masters = Number(choose('masters', hasVirtualIp ? '7' : undefined));

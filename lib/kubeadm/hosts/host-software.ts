@@ -4,7 +4,12 @@ import { ALT_CONTENTS } from '../../machine/config/image-contents';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { HOST } from '../facts/codes/hosts';
-import { supportedContainerd, supportsContainerd } from '../facts/containerd-support';
+import {
+  allowsStackedLabels,
+  STACKED_LABEL_FIXES,
+  supportedContainerd,
+  supportsContainerd,
+} from '../facts/containerd-support';
 import type { ClusterPlan } from '../props/cluster-plan';
 import type { FilledKubeadmProps } from '../props/kubeadm-props';
 import type { ImageNeed } from './image-needs';
@@ -76,6 +81,20 @@ export function containerdAdvice({
   const message = `containerd ${version} is not listed for Kubernetes 1.${kubernetesVersion.minor}`;
   const more = { given: version, allowed: `${listed.join(', ')}, or a later patch release` };
   return [problem(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];
+}
+
+/** Warns about Ubuntu hosts whose containerd may deny signals inside a container. */
+export function appArmorAdvice(
+  { runtime: { _source } }: FilledKubeadmProps,
+  machines: readonly MachineConfig[],
+): readonly Diagnostic[] {
+  const version = _source.type === 'release' ? _source.options.containerd.version : undefined;
+  if (_source.type === 'crio' || (version !== undefined && allowsStackedLabels(version))) return [];
+  const os = machines.find((machine) => machine.os._isUbuntuFrom('25.10'))?.os;
+  if (os === undefined) return [];
+  const message = `on ${os.toString()}, signals and ptrace fail in processes that kubectl exec or an exec probe has started`;
+  const more = { given: version ?? "the system's containerd", allowed: `${STACKED_LABEL_FIXES.join(', ')}, or later` };
+  return [problem(HOST.stackedAppArmorLabels, 'distribution.runtime', message, more)];
 }
 
 /** Reports hosts on which CRI-O would not find the filesystem for its btrfs driver. */

@@ -11,7 +11,7 @@ import { findUnmountedFiles } from '../configuration/api-server-files';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { CLUSTER } from '../facts/codes/cluster';
-import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from '../hosts/host-software';
+import { appArmorAdvice, btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from '../hosts/host-software';
 import { kubeletNeeds } from '../hosts/kubelet-parts';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
@@ -83,6 +83,7 @@ function checkMachines(chart: Construct, plan: ClusterPlan): readonly Finding[] 
     ...unsetClocks(machines),
     ...btrfsAdvice(props, machines),
     ...containerdFileAdvice(plan, machines),
+    ...appArmorAdvice(plan.props, machines),
     ...auditDiskAdvice(props.auditLog ?? {}, masters),
     ...new Map(needs.map((need) => [need.details.message, need])).values(),
   ].map((found) => ({ ...found, scope: chart }));

@@ -73,7 +73,13 @@ export const ALT_CONTENTS: ImageContents = {
 export const FEDORA_COREOS_CONTENTS: ImageContents = { containerd: true, podman: true };
 
 // Keyed by the major number of a stable or LTS release. From the tags of flatcar/scripts.
-const FLATCAR_CONTAINERD: Readonly<Record<string, string>> = { 4081: '1.7', 4230: '1.7', 4459: '2.0', 4593: '2.1' };
+const FLATCAR_CONTAINERD: Readonly<Record<string, string>> = {
+  4081: '1.7',
+  4230: '1.7',
+  4459: '2.0',
+  4593: '2.1',
+  4757: '2.3',
+};
 
 /** The software in a Flatcar release, such as 4593.2.5. */
 export function flatcarContents(release = ''): ImageContents {

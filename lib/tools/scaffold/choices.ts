@@ -6,8 +6,8 @@ export const CHOICES = {
   ci: ['github', 'gitlab', 'none'],
 } as const;
 
-/** The releases that a new program uses. The containerd in Flatcar's image supports no later Kubernetes than 1.35. */
-export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.3', flatcar: '1.35.4' } as const;
+/** The releases that a new program uses. */
+export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.8' } as const;
 
 /** The choices from which a new program is generated. */
 export interface Choices {

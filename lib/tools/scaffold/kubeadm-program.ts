@@ -29,9 +29,9 @@ const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
     family: 'ubuntu-2404-lts-oslogin',
   },
   flatcar: {
-    os: "MachineOs.flatcar({ release: '4593.2.5' })",
+    os: "MachineOs.flatcar({ release: '4757.2.6' })",
     image: [
-      'https://stable.release.flatcar-linux.net/amd64-usr/4593.2.5',
+      'https://stable.release.flatcar-linux.net/amd64-usr/4757.2.6',
       'flatcar_production_qemu_image.img',
       'flatcar_production_qemu_image.img.DIGESTS',
     ],

@@ -98,7 +98,7 @@ function installSteps({ cluster, infrastructure, os }: Choices): readonly string
       return [
         os === 'flatcar'
           ? `The next command waits while you install each host with its own file from \`kvorum.out/${cluster}/hosts/\`:\n` +
-            '`flatcar-install -d DISK -V 4593.2.5 -i HOST.ign`.'
+            '`flatcar-install -d DISK -V 4757.2.6 -i HOST.ign`.'
           : 'In `login`, replace `ops` with a user who may use sudo without a password; for a jump host, add `jumpHost`. Then:',
         apply,
       ];

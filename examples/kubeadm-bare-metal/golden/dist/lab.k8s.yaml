@@ -187,7 +187,7 @@ spec:
                   valueFrom:
                     fieldRef:
                       fieldPath: status.hostIP
-              image: registry.k8s.io/etcd:3.6.6-0
+              image: registry.k8s.io/etcd:3.6.8-0
               imagePullPolicy: IfNotPresent
               name: save
               resources:
@@ -218,7 +218,7 @@ spec:
                 - --initial-cluster=restored=http://127.0.0.1:2380
                 - --initial-advertise-peer-urls=http://127.0.0.1:2380
                 - --initial-cluster-token=kvorum-backup
-              image: registry.k8s.io/etcd:3.6.6-0
+              image: registry.k8s.io/etcd:3.6.8-0
               imagePullPolicy: IfNotPresent
               name: restore
               resources:
@@ -246,7 +246,7 @@ spec:
                 - --initial-advertise-peer-urls=http://127.0.0.1:2380
                 - --initial-cluster=restored=http://127.0.0.1:2380
                 - --initial-cluster-state=existing
-              image: registry.k8s.io/etcd:3.6.6-0
+              image: registry.k8s.io/etcd:3.6.8-0
               imagePullPolicy: IfNotPresent
               name: serve
               resources:

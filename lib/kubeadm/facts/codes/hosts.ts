@@ -133,6 +133,16 @@ export const HOST = {
     fix: 'choose a release from the message',
     source: 'containerd, RELEASES.md',
   }),
+  stackedAppArmorLabels: defineFinding('kubeadm', {
+    code: 'KV6706',
+    level: 'warning',
+    title: "containerd's AppArmor profile denies signals on Ubuntu 25.10 and later",
+    explanation:
+      'These systems give a process that joins a container a stacked AppArmor label, which older profiles do not know. ' +
+      'So `timeout` and `kill` fail there, and `nslookup` crashes.',
+    fix: 'use ContainerRuntime.containerdRelease() with an allowed version, or acknowledge this if your package has the fix',
+    source: 'containerd, issues 12886 and 13905',
+  }),
   noBtrfs: defineFinding('kubeadm', {
     code: 'KV6704',
     level: 'error',

@@ -56,7 +56,7 @@ answer() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=de63f8ad36a75dfb
+plan=1984b4f19236d547
 etcd=3.6 tools='etcdctl etcdutl'
 # identity_in COMMAND...: the identity in the etcd database that the command prints. Empty if it cannot be read.
 identity_in() (

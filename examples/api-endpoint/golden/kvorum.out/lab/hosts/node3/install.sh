@@ -66,7 +66,7 @@ put_back() {
 install_file "$here/haproxy.cfg" /etc/haproxy/haproxy.cfg haproxy
 install_file "$here/keepalived.conf" /etc/keepalived/keepalived.conf keepalived
 
-cat > "$work/drop-in" << 'END'
+cat > "$work/file" << 'END'
 [Unit]
 StartLimitIntervalSec=0
 
@@ -74,15 +74,15 @@ StartLimitIntervalSec=0
 Restart=always
 RestartSec=500ms
 END
-install_file "$work/drop-in" /etc/systemd/system/haproxy.service.d/10-always.conf units
+install_file "$work/file" /etc/systemd/system/haproxy.service.d/10-always.conf units
 
-cat > "$work/drop-in" << 'END'
+cat > "$work/file" << 'END'
 [Service]
 ExecStartPost=/bin/sleep 3
 END
-install_file "$work/drop-in" /etc/systemd/system/haproxy.service.d/20-checked.conf units
+install_file "$work/file" /etc/systemd/system/haproxy.service.d/20-checked.conf units
 
-cat > "$work/drop-in" << 'END'
+cat > "$work/file" << 'END'
 [Unit]
 Wants=network-online.target haproxy.service
 After=network-online.target haproxy.service
@@ -92,7 +92,56 @@ StartLimitIntervalSec=0
 Restart=always
 RestartSec=500ms
 END
-install_file "$work/drop-in" /etc/systemd/system/keepalived.service.d/10-always.conf units
+install_file "$work/file" /etc/systemd/system/keepalived.service.d/10-always.conf units
+
+cat > "$work/file" << 'END'
+[Unit]
+Description=Restart keepalived when its interface is recreated
+Before=keepalived.service
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=/bin/bash /etc/kvorum/watch-interfaces/watch.sh
+Restart=always
+RestartSec=500ms
+
+[Install]
+WantedBy=multi-user.target
+END
+install_file "$work/file" /etc/systemd/system/watch-interfaces.service units
+
+cat > "$work/file" << 'END'
+#!/bin/bash
+# Restarts keepalived when one of its interfaces has been deleted and created again, as a restart of the network does with a bond
+# or a VLAN. keepalived 2.2 stays a backup after that, so the virtual IP would be lost with its last holder.
+set -euo pipefail
+# The index with which each interface last had an address.
+declare -A known=()
+
+# is_back NAME: whether it has a new index, and an address. keepalived 2.2 does not notice an address that arrives after its start.
+is_back() {
+  local index before=${known[$1]-}
+  known[$1]=${before:-none}
+  read -r index 2> /dev/null < "/sys/class/net/$1/ifindex" || return 1
+  [[ $index != "$before" && -n $(ip -oneline address show dev "$1" scope global) ]] || return 1
+  known[$1]=$index
+  [ -n "$before" ]
+}
+
+while true; do
+  for file in /etc/keepalived/*.conf; do
+    while read -r keyword name _; do
+      if [ "$keyword" = interface ] && is_back "$name"; then
+        echo "$name is back"
+        # A keepalived that somebody has stopped stays so.
+        systemctl try-restart --no-block keepalived.service
+      fi
+    done < "$file"
+  done
+  sleep 1
+done
+END
+install_file "$work/file" /etc/kvorum/watch-interfaces/watch.sh watch-interfaces
 
 if ! [ -d /run/systemd/system ]; then
   echo 'systemd does not run here: start haproxy, then keepalived, by other means'
@@ -100,7 +149,7 @@ if ! [ -d /run/systemd/system ]; then
 fi
 
 case $changed in *units*) systemctl daemon-reload ;; esac
-for unit in haproxy keepalived; do
+for unit in haproxy watch-interfaces keepalived; do
   systemctl --quiet enable "$unit"
   case $changed in
     *"$unit"*) systemctl reload-or-restart "$unit" || true ;;

@@ -23,7 +23,7 @@ patches:
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: lab
-kubernetesVersion: v1.35.4
+kubernetesVersion: v1.36.8
 controlPlaneEndpoint: api.lab.internal:7445
 networking:
   podSubnet: 10.244.0.0/16
@@ -105,8 +105,6 @@ apiServer:
       pathType: File
 controllerManager:
   extraArgs:
-    - name: flex-volume-plugin-dir
-      value: /var/lib/kubelet/volumeplugins
     - name: profiling
       value: "false"
     - name: client-ca-file

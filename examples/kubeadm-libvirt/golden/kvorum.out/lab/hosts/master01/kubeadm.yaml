@@ -25,7 +25,7 @@ patches:
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: lab
-kubernetesVersion: v1.36.3
+kubernetesVersion: v1.36.8
 controlPlaneEndpoint: api.lab.internal:8443
 networking:
   podSubnet: 10.244.0.0/16

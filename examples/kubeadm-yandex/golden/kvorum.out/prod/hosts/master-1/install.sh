@@ -126,16 +126,18 @@ retire_old_files() {
 
 # --- what keeps running after its file has left the program
 
-# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter.
+# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter. A line `NAME` says that this is unknown.
 readonly SYSTEM_PARAMETERS=/var/lib/kvorum/system-parameters
 
 # parameter_names FILE...
 parameter_names() { sed -nE 's/^ *([a-z][^ =*]*) *=.*/\1/p' "$@" 2> /dev/null || true; }
 
+without_saved_parameters() { grep -vxFf <(cut -d = -f 1 "$SYSTEM_PARAMETERS" 2> /dev/null) || true; }
+
 # save_system_parameters FILE: call it before the file is loaded.
 save_system_parameters() {
   local name value
-  for name in $(parameter_names "$1" | grep -vxFf <(parameter_names "$SYSTEM_PARAMETERS")); do
+  for name in $(parameter_names "$1" | without_saved_parameters); do
     if value=$(sysctl --values "$name" 2> /dev/null); then printf '%s=%s\n' "$name" "$value" >> "$SYSTEM_PARAMETERS"; fi
   done
 }
@@ -148,8 +150,8 @@ restore_system_parameters() {
   while IFS= read -r line; do
     if grep -qxF -- "${line%%=*}" <<< "$names"; then
       printf '%s\n' "$line"
-    else
-      sysctl --quiet --write "$line" >&2 || warn "${line%%=*} has left the program, but keeps its value until the next boot"
+    elif [[ $line != *=* ]] || ! sysctl --quiet --write "$line" >&2; then
+      warn "${line%%=*} has left the program, but keeps its value until the next boot"
     fi
   done < "$SYSTEM_PARAMETERS" > "$SYSTEM_PARAMETERS.new"
   mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"
@@ -447,11 +449,23 @@ migrate_archives() {
   done
 }
 
+# Up to 0.4.0 nothing recorded what the kernel had before the program set a parameter.
+migrate_parameters() {
+  local file name
+  [ "$mode" = install ] || return 0
+  while read -r file; do
+    # The kernel does not have the values of a pending file yet.
+    ! has_changed "$file\$" || continue
+    for name in $(parameter_names "$file" | without_saved_parameters); do echo "$name" >> "$SYSTEM_PARAMETERS"; done
+  done < <(grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED")
+}
+
 # Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.
 migrate_state() {
   migrate_origins
   migrate_grants
   migrate_archives
+  migrate_parameters
 }
 
 has_own_user_data=true
@@ -1306,6 +1320,7 @@ Unattended-Upgrade::Package-Blacklist:: "containerd$";
 Unattended-Upgrade::Package-Blacklist:: "runc$";
 Unattended-Upgrade::Package-Blacklist:: "haproxy$";
 Unattended-Upgrade::Package-Blacklist:: "keepalived$";
+Unattended-Upgrade::Package-Blacklist:: "systemd$";
 '
   put_text /etc/needrestart/conf.d/50-kvorum.conf 644 root root '# needrestart would restart these services after an upgrade of a library.
 $nrconf{override_rc}{qr(^containerd\.service$)} = 0;
@@ -1819,6 +1834,14 @@ stop_static_pods() {
   echo "still running on $host after 60 seconds and SIGKILL:$running. See: journalctl -u kubelet" >&2
   return 1
 }
+# require_kubelet_certificate: fails if it has expired. Such a kubelet exits, and would start no stopped Pod again.
+require_kubelet_certificate() {
+  local pem=/var/lib/kubelet/pki/kubelet-client-current.pem
+  if [ -e "$pem" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then
+    echo "the kubelet certificate of $host has expired, so its control plane could not start again. Run renew-certificates first" >&2
+    return 1
+  fi
+}
 # put_back_manifests POD...: lets the kubelet start them, without waiting for it.
 put_back_manifests() {
   local pod
@@ -1827,9 +1850,17 @@ put_back_manifests() {
   done
 }
 # stop_for_restart POD...: stops them, and puts their manifests back when this shell exits, whatever has failed by then. With
-# the API server, it also restarts the controller manager.
+# the API server, it also restarts the controller manager. It stops nothing unless the kubelet can start it again.
 stop_for_restart() {
-  local also='\'''\''
+  local also='\'''\'' pod
+  for pod; do
+    if [ -z "$(static_pod_pids "$pod")" ]; then continue; fi
+    require_kubelet_certificate || return
+    if ! systemctl is-active --quiet kubelet; then
+      echo "the kubelet on $host is not running, so $pod could not start again. See: journalctl -u kubelet" >&2
+      return 1
+    fi
+  done
   # A controller manager can stay the leader while its API server restarts. Its watches may then return so late that it sees no
   # heartbeat, and marks every Node and its Pods as not ready.
   if [[ " $* " = *'\'' kube-apiserver '\''* && " $* " != *'\'' kube-controller-manager '\''* ]] &&
@@ -2294,6 +2325,20 @@ take_lock() {
 ignore_login_proxy() {
   export -n {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY
 }
+# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
+# adds a missing dependency while it is asked for other packages. The script must define `run_apt`.
+finish_packages() {
+  local damaged folder
+  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
+  if [ ${#damaged[@]} != 0 ]; then
+    folder=$(mktemp -d)
+    (
+      trap 'rm -r "$folder"' EXIT
+      cd "$folder" && run_apt download "${damaged[@]}" && dpkg --unpack ./*.deb
+    ) || return
+  fi
+  run_apt install --no-install-recommends --no-remove --fix-broken
+}
 
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
@@ -2450,20 +2495,6 @@ run_apt() {
   done
 }
 
-# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
-# adds a missing dependency while it is asked for other packages.
-finish_packages() (
-  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
-  if [ ${#damaged[@]} != 0 ]; then
-    folder=$(mktemp -d)
-    trap 'rm -r "$folder"' EXIT
-    cd "$folder"
-    run_apt download "${damaged[@]}"
-    dpkg --unpack ./*.deb >> "$APT_LOG" 2>&1 || fail "dpkg failed: $(tail -n 5 "$APT_LOG")"
-  fi
-  run_apt install --no-install-recommends --no-remove --fix-broken
-)
-
 install_packages() {
   local name missing=()
   for name in "${packages[@]}"; do
@@ -2478,7 +2509,7 @@ install_packages() {
   # An interrupted run leaves packages half configured, and apt does nothing before this command has run.
   dpkg --force-confold --configure --pending > "$APT_LOG" 2>&1 || true
   run_apt update
-  [ -z "$(dpkg --audit)" ] || finish_packages
+  [ -z "$(dpkg --audit)" ] || finish_packages >> "$APT_LOG"
   run_apt install --no-install-recommends --no-remove "${missing[@]}"
 }
 

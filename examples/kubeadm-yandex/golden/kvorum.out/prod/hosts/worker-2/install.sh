@@ -126,16 +126,18 @@ retire_old_files() {
 
 # --- what keeps running after its file has left the program
 
-# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter.
+# Lines `NAME=VALUE`: what the kernel had before the program first set a parameter. A line `NAME` says that this is unknown.
 readonly SYSTEM_PARAMETERS=/var/lib/kvorum/system-parameters
 
 # parameter_names FILE...
 parameter_names() { sed -nE 's/^ *([a-z][^ =*]*) *=.*/\1/p' "$@" 2> /dev/null || true; }
 
+without_saved_parameters() { grep -vxFf <(cut -d = -f 1 "$SYSTEM_PARAMETERS" 2> /dev/null) || true; }
+
 # save_system_parameters FILE: call it before the file is loaded.
 save_system_parameters() {
   local name value
-  for name in $(parameter_names "$1" | grep -vxFf <(parameter_names "$SYSTEM_PARAMETERS")); do
+  for name in $(parameter_names "$1" | without_saved_parameters); do
     if value=$(sysctl --values "$name" 2> /dev/null); then printf '%s=%s\n' "$name" "$value" >> "$SYSTEM_PARAMETERS"; fi
   done
 }
@@ -148,8 +150,8 @@ restore_system_parameters() {
   while IFS= read -r line; do
     if grep -qxF -- "${line%%=*}" <<< "$names"; then
       printf '%s\n' "$line"
-    else
-      sysctl --quiet --write "$line" >&2 || warn "${line%%=*} has left the program, but keeps its value until the next boot"
+    elif [[ $line != *=* ]] || ! sysctl --quiet --write "$line" >&2; then
+      warn "${line%%=*} has left the program, but keeps its value until the next boot"
     fi
   done < "$SYSTEM_PARAMETERS" > "$SYSTEM_PARAMETERS.new"
   mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"
@@ -447,11 +449,23 @@ migrate_archives() {
   done
 }
 
+# Up to 0.4.0 nothing recorded what the kernel had before the program set a parameter.
+migrate_parameters() {
+  local file name
+  [ "$mode" = install ] || return 0
+  while read -r file; do
+    # The kernel does not have the values of a pending file yet.
+    ! has_changed "$file\$" || continue
+    for name in $(parameter_names "$file" | without_saved_parameters); do echo "$name" >> "$SYSTEM_PARAMETERS"; done
+  done < <(grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED")
+}
+
 # Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.
 migrate_state() {
   migrate_origins
   migrate_grants
   migrate_archives
+  migrate_parameters
 }
 
 has_own_user_data=true
@@ -1239,6 +1253,7 @@ Unattended-Upgrade::Package-Blacklist:: "containerd$";
 Unattended-Upgrade::Package-Blacklist:: "runc$";
 Unattended-Upgrade::Package-Blacklist:: "haproxy$";
 Unattended-Upgrade::Package-Blacklist:: "keepalived$";
+Unattended-Upgrade::Package-Blacklist:: "systemd$";
 '
   put_text /etc/needrestart/conf.d/50-kvorum.conf 644 root root '# needrestart would restart these services after an upgrade of a library.
 $nrconf{override_rc}{qr(^containerd\.service$)} = 0;
@@ -1584,6 +1599,20 @@ take_lock() {
 ignore_login_proxy() {
   export -n {http,https,ftp,all,no}_proxy {HTTP,HTTPS,FTP,ALL,NO}_PROXY
 }
+# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
+# adds a missing dependency while it is asked for other packages. The script must define `run_apt`.
+finish_packages() {
+  local damaged folder
+  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
+  if [ ${#damaged[@]} != 0 ]; then
+    folder=$(mktemp -d)
+    (
+      trap 'rm -r "$folder"' EXIT
+      cd "$folder" && run_apt download "${damaged[@]}" && dpkg --unpack ./*.deb
+    ) || return
+  fi
+  run_apt install --no-install-recommends --no-remove --fix-broken
+}
 
 # time_out SECONDS REASON
 time_out() { fail "timed out after $1 s, and --wait allows more: $2"; }
@@ -1740,20 +1769,6 @@ run_apt() {
   done
 }
 
-# finish_packages: completes an installation that was interrupted while dpkg unpacked. apt neither unpacks a package again, nor
-# adds a missing dependency while it is asked for other packages.
-finish_packages() (
-  mapfile -t damaged < <(dpkg-query --show --showformat '${db:Status-Eflag} ${binary:Package}\n' | sed -n 's/^reinstreq //p')
-  if [ ${#damaged[@]} != 0 ]; then
-    folder=$(mktemp -d)
-    trap 'rm -r "$folder"' EXIT
-    cd "$folder"
-    run_apt download "${damaged[@]}"
-    dpkg --unpack ./*.deb >> "$APT_LOG" 2>&1 || fail "dpkg failed: $(tail -n 5 "$APT_LOG")"
-  fi
-  run_apt install --no-install-recommends --no-remove --fix-broken
-)
-
 install_packages() {
   local name missing=()
   for name in "${packages[@]}"; do
@@ -1768,7 +1783,7 @@ install_packages() {
   # An interrupted run leaves packages half configured, and apt does nothing before this command has run.
   dpkg --force-confold --configure --pending > "$APT_LOG" 2>&1 || true
   run_apt update
-  [ -z "$(dpkg --audit)" ] || finish_packages
+  [ -z "$(dpkg --audit)" ] || finish_packages >> "$APT_LOG"
   run_apt install --no-install-recommends --no-remove "${missing[@]}"
 }
 
