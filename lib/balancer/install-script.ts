@@ -51,7 +51,7 @@ export function installScript({ cluster, host, caFiles }: InstallScriptProps): s
     unit_files: [
       ...dropIns.flatMap(({ of, name, contents }) => installFileLines(`${UNITS}/${of}.d/${name}`, contents, 'units')),
       ...installFileLines(`${UNITS}/${watcher.name}`, watcher.contents!, 'units'),
-      ...installFileLines(WATCHER_SCRIPT.path, WATCHER_SCRIPT.contents, 'watch-interfaces'),
+      ...installFileLines(WATCHER_SCRIPT.path, WATCHER_SCRIPT.contents, 'kvorum-interfaces'),
     ].join('\n'),
   });
 }

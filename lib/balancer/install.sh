@@ -71,7 +71,7 @@ if ! [ -d /run/systemd/system ]; then
 fi
 
 case $changed in *units*) systemctl daemon-reload ;; esac
-for unit in haproxy watch-interfaces keepalived; do
+for unit in haproxy kvorum-interfaces keepalived; do
   systemctl --quiet enable "$unit"
   case $changed in
     *"$unit"*) systemctl reload-or-restart "$unit" || true ;;

@@ -26,7 +26,7 @@ it("with ALT, its README lists the software of BOOT.md's image", () => {
 it('with Flatcar, it has the same layout, needs only public files, and has no other findings', () => {
   const [alt, flatcar] = [synthesize('alt'), synthesize('flatcar')];
   expect(flatcar.textOf('libvirt/apply.sh')).toContain('https://stable.release.flatcar-linux.net/');
-  expect(flatcar.textOf('worker01.bu')).toContain('sysext-bakery/releases/download/kubernetes-v1.35.4/');
+  expect(flatcar.textOf('worker01.bu')).toContain('sysext-bakery/releases/download/kubernetes-v1.36.8/');
   expect(flatcar.textOf('node3/haproxy.cfg')).toMatch(/master03/);
   expect(flatcar.textOf('node3/haproxy.cfg')).toBe(alt.textOf('node3/haproxy.cfg'));
   expect(found(flatcar.app)).toEqual(found(alt.app));

@@ -13,7 +13,7 @@ import { kubeadm, MASTERS, OWN_IMAGE, WORKERS } from './clusters';
 
 const DEBIAN = MachineOs.debian({ release: '13' });
 const FLATCAR = MachineOs.flatcar({ release: '4593.2.5' });
-const BAKERY = BalancerPrograms.bakery({ haproxy: { version: '3.4.2' }, keepalived: { version: '2.3.1' } });
+const BAKERY = BalancerPrograms.bakery({ haproxy: { version: '3.4.9' }, keepalived: { version: '2.3.4' } });
 const VIRTUAL_IP = { virtualIp: '10.150.0.160', subnet: '10.150.0.0/24' };
 const API = { name: 'api.lab.internal', port: 7445 };
 const HAPROXY = '/etc/haproxy/haproxy.cfg';

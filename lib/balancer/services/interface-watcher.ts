@@ -4,12 +4,12 @@ import { RESTART } from './service-units';
 import watchInterfaces from './watch-interfaces.sh';
 
 /** The script that restarts keepalived after its interface was recreated. It has its own folder, so its delivery moves no address. */
-export const WATCHER_SCRIPT = { path: '/etc/kvorum/watch-interfaces/watch.sh', contents: watchInterfaces } as const;
+export const WATCHER_SCRIPT = { path: '/etc/kvorum/kvorum-interfaces/watch.sh', contents: watchInterfaces } as const;
 
 /** The unit that runs `WATCHER_SCRIPT`. */
 export function interfaceWatcher(): SystemdUnit {
   return new SystemdUnit({
-    name: 'watch-interfaces.service',
+    name: 'kvorum-interfaces.service',
     enabled: true,
     unit: {
       Description: 'Restart keepalived when its interface is recreated',

@@ -2,6 +2,7 @@
 # Restarts keepalived when one of its interfaces has been deleted and created again, as a restart of the network does with a bond
 # or a VLAN. keepalived 2.2 stays a backup after that, so the virtual IP would be lost with its last holder.
 set -euo pipefail
+shopt -s nullglob
 # The index with which each interface last had an address.
 declare -A known=()
 

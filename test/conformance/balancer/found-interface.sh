@@ -103,7 +103,7 @@ recreated() {
     add_master "$number" eth1 eth0
     start "m$number"
     RESTARTS=$folder/m$number.restart PATH=$folder/bin:$PATH ip netns exec "m$number" "${ON_HOST[@]}" "m$number" \
-      bash /etc/kvorum/watch-interfaces/watch.sh > /dev/null &
+      bash /etc/kvorum/kvorum-interfaces/watch.sh > /dev/null &
     watcher_of[m$number]=$!
   done
   wait_for holds m1

@@ -22,7 +22,7 @@ const QUADLET = /^\/etc\/containers\/systemd\/(\w+)\.container$/;
 const READERS: readonly (readonly [path: RegExp, ...readers: string[]])[] = [
   [/^\/etc\/systemd\/system\/(?:kvorum|load)-images\.service/],
   [/^\/etc\/systemd\/system\/([^/]+?)(?:\.d\/.*)?$/, '$1'],
-  [/^\/etc\/(?:kvorum\/)?(containerd|haproxy|keepalived)\/.*/, '$1.service'],
+  [/^\/etc\/(?:kvorum\/)?(containerd|haproxy|keepalived|kvorum-interfaces)\/.*/, '$1.service'],
   [/^\/(?:etc\/kvorum\/(?:patches\/|kubelet-flags$)|var\/lib\/kubelet\/).*/, 'kubelet.service'],
   [/^\/usr\/local\/share\/ca-certificates\/.*/, 'update-ca-certificates', 'containerd.service'],
   [/^\/etc\/systemd\/timesyncd\.conf.*/, 'systemd-timesyncd.service'],

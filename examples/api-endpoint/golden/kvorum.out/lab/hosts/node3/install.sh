@@ -101,20 +101,21 @@ Before=keepalived.service
 StartLimitIntervalSec=0
 
 [Service]
-ExecStart=/bin/bash /etc/kvorum/watch-interfaces/watch.sh
+ExecStart=/bin/bash /etc/kvorum/kvorum-interfaces/watch.sh
 Restart=always
 RestartSec=500ms
 
 [Install]
 WantedBy=multi-user.target
 END
-install_file "$work/file" /etc/systemd/system/watch-interfaces.service units
+install_file "$work/file" /etc/systemd/system/kvorum-interfaces.service units
 
 cat > "$work/file" << 'END'
 #!/bin/bash
 # Restarts keepalived when one of its interfaces has been deleted and created again, as a restart of the network does with a bond
 # or a VLAN. keepalived 2.2 stays a backup after that, so the virtual IP would be lost with its last holder.
 set -euo pipefail
+shopt -s nullglob
 # The index with which each interface last had an address.
 declare -A known=()
 
@@ -141,7 +142,7 @@ while true; do
   sleep 1
 done
 END
-install_file "$work/file" /etc/kvorum/watch-interfaces/watch.sh watch-interfaces
+install_file "$work/file" /etc/kvorum/kvorum-interfaces/watch.sh kvorum-interfaces
 
 if ! [ -d /run/systemd/system ]; then
   echo 'systemd does not run here: start haproxy, then keepalived, by other means'
@@ -149,7 +150,7 @@ if ! [ -d /run/systemd/system ]; then
 fi
 
 case $changed in *units*) systemctl daemon-reload ;; esac
-for unit in haproxy watch-interfaces keepalived; do
+for unit in haproxy kvorum-interfaces keepalived; do
   systemctl --quiet enable "$unit"
   case $changed in
     *"$unit"*) systemctl reload-or-restart "$unit" || true ;;
