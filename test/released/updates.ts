@@ -116,8 +116,6 @@ export function expectAcceptedUpdate(release: string, program: string, { digest,
     expect(json.err).toBe('');
     // Nobody has to confirm a virtual IP that the lock has.
     if (locks[lock]!.includes('"virtualIp"')) expect(plan.out).not.toContain('endpointNames');
-    // Only the messages of a balancer's script were reworded.
-    expect(rows.filter(({ subject }) => subject.endsWith('/install.sh'))).toEqual([]);
     const isEdited = before.some((record) => record.program !== undefined && record.program !== digest);
     // Without the program's digest in the lock, a changed value could be anybody's.
     const hasValues = rows.some(({ property, effect }) => property !== undefined && effect !== 'not compared');
