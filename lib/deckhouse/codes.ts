@@ -33,7 +33,7 @@ export const DECKHOUSE = {
     explanation:
       'The library cannot know which patches that registry has, so it uses the installer of patch 0. Later patches ' +
       'fix installations that fail or hang.',
-    fix: "name the newest patch that the registry has, for example DeckhouseRelease.of('1.77.9')",
+    fix: "name the newest patch that the registry has, for example DeckhouseRelease.of('1.77.10')",
     source: "Deckhouse's changelogs",
   }),
   apiVersion: defineFinding('deckhouse', {

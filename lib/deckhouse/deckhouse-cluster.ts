@@ -69,6 +69,13 @@ export class DeckhouseCluster {
    * @internal
    */
   public readonly _registry: DeckhouseRegistry | undefined;
+  /**
+   * The addresses of the hosts that `dhctl destroy` does not clean: it knows only the masters, and the hosts that the
+   * cluster has set up. A name stands for an address that the program does not know.
+   *
+   * @internal
+   */
+  public readonly _unmanagedWorkers: readonly string[];
   private readonly groups = new Map<string, NodeGroupBase>();
   /** Host groups that the program has not described yet. */
   private readonly undescribed = new Set<NodeGroupBase>();
@@ -153,6 +160,9 @@ export class DeckhouseCluster {
     for (const host of [...managed, ...hosts.filter((h) => h.role !== 'master')]) {
       attempt(() => this.addStaticNode(known, host));
     }
+    this._unmanagedWorkers = hosts
+      .filter((host) => host.role !== 'master' && !known.isManaged(host))
+      .map(({ name, address }) => address.ifFixed ?? name);
     if (provider !== undefined || hosts.length > 0) {
       const host = dhctlHost(hosts, context.firstMaster);
       const ssh = known.installerAccessTo(host);
@@ -163,6 +173,7 @@ export class DeckhouseCluster {
         registry: this._registry,
         first: host && this.installedHost(host, ssh)[0],
         others: hosts.flatMap((one) => (one.bootstrapped === true ? [] : this.installedHost(one, known.sshOf(one)))),
+        unmanagedWorkers: this._unmanagedWorkers,
         hasInstallerSsh: input.hosts.installerSsh !== undefined,
         isMigratedTooEarly: provider?.migratedClasses !== undefined && context.deployed === undefined,
       };

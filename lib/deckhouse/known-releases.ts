@@ -58,7 +58,7 @@ const RELEASES: Readonly<Record<number, ReleaseFacts>> = {
   74: { newestPatch: 0, settings: settings(2, 2, 2, 2), kubernetes: [30, 34], defaultKubernetes: 32 },
   75: { newestPatch: 0, settings: settings(2, 2, 2, 2), kubernetes: [31, 35], defaultKubernetes: 33 },
   76: { newestPatch: 18, settings: settings(2, 2, 2, 2), kubernetes: [31, 35], defaultKubernetes: 33 },
-  77: { newestPatch: 9, settings: settings(3, 2, 3, 2), kubernetes: [32, 36], defaultKubernetes: 34 },
+  77: { newestPatch: 10, settings: settings(3, 2, 3, 2), kubernetes: [32, 36], defaultKubernetes: 34 },
   78: { newestPatch: 2, settings: settings(3, 3, 3, 3), kubernetes: [33, 37], defaultKubernetes: 35 },
 };
 

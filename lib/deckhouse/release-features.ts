@@ -21,10 +21,13 @@ export const FIRST_RELEASES = {
   passwordOnlyCredentials: ['1.72'],
   lowercaseEmailCheck: ['1.73'],
   documentedAdoption: ['1.74'],
+  managedServicePrefix: ['1.74'],
   nodeAddressCheck: ['1.74'],
   etcdArbiter: ['1.75'],
   extenderVerbs: ['1.75'],
   installFromRegistrySettings: ['1.75'],
+  /** dhctl installs from any registry without registryDockerCfg. */
+  optionalRegistryCredentials: ['1.75'],
   refreshTokenLifetime: ['1.75'],
   /** The earliest release whose available schema allows it. */
   proxyInAllPaidEditions: ['1.76'],
@@ -33,6 +36,7 @@ export const FIRST_RELEASES = {
   sshPublicKeyCheck: ['1.76'],
   sudoPasswordInSshConfig: ['1.76'],
   ipv4OptionsGuard: ['1.76.18', '1.77.6'],
+  applicationPrefix: ['1.77'],
   /** control-plane-manager works through ControlPlaneNode objects, and keeps copies of the manifests. */
   controlPlaneNodes: ['1.77'],
   /** Without this flag and without a terminal, dhctl may write only to its log file. */

@@ -53,7 +53,7 @@ describe('patches', () => {
     ['1.77.0', 0, '1.77.0', false],
     ['v1.77.3', 3, '1.77.3', true],
     ['1.77.40', 40, '1.77.40', true],
-    ['1.77', undefined, '1.77.9', true],
+    ['1.77', undefined, '1.77.10', true],
     ['1.76', undefined, '1.76.18', false],
     ['1.200', undefined, '1.200.0', true],
   ])('%s names %p, and stands for %s', (text, ...expected) => {

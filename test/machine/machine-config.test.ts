@@ -52,6 +52,14 @@ describe('MachineConfig', () => {
     expect(textOf(machine.toButane(), '/etc/hostname')).toBe('m1.lab.example.org\n');
   });
 
+  it('takes a public key with the line end of its file, but not two keys', () => {
+    const machine = machineWith([new LoginUser({ name: 'core', sshAuthorizedKeys: [`${KEY}\n`, `${KEY}\r\n`] })]);
+    expect(machine.toButane().passwd?.users?.[0]?.ssh_authorized_keys).toEqual([KEY]);
+    expect(() => new LoginUser({ name: 'core', sshAuthorizedKeys: [`${KEY}\n${KEY}\n`] })).toThrow(
+      'more than one line',
+    );
+  });
+
   it('writes readable Butane: keys in documentation order, modes in octal', () => {
     const machine = machineWith();
     machine.addUser({ name: 'core', sshAuthorizedKeys: [KEY] });

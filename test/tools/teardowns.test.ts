@@ -56,6 +56,28 @@ test('for Deckhouse, a person runs dhctl', () => {
   );
 });
 
+test('the Deckhouse workers that dhctl does not clean are wiped first', () => {
+  const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76 });
+  const infrastructure = new ExistingHosts({
+    masters: [{ name: 'master-0', address: '192.0.2.10' }],
+    workers: [
+      { name: 'managed', address: '192.0.2.20' },
+      { name: 'by-script', address: '192.0.2.21', group: 'edge' },
+      { name: 'by-hand', address: '192.0.2.22', bootstrapped: true },
+    ],
+    groups: { edge: { joinBy: 'script' } },
+    ssh: { user: 'ops', privateKey: SecretValue.unsafePlainText(PEM) },
+  });
+  const cluster = outputOf((app) =>
+    asRunning(new MultiMasterCluster(app, 'prod', { replicas: 1, distribution, infrastructure })),
+  );
+  expect(describeManualTeardown(cluster)!.match(/\S+(?= sudo bash \S+cleanup_static_node)|--destroy/g)).toEqual([
+    '192.0.2.21',
+    '192.0.2.22',
+    '--destroy',
+  ]);
+});
+
 test('without bootstrap.sh, the printed dhctl has a lasting state and the flags for a jump host', () => {
   const distribution = new Deckhouse({ release: DeckhouseRelease.V1_76 });
   const infrastructure = new ExistingHosts({

@@ -34,6 +34,8 @@ interface Installation {
   readonly first: InstalledHost | undefined;
   /** The static hosts that become nodes after it. */
   readonly others: readonly InstalledHost[];
+  /** The addresses of the hosts that `dhctl destroy` does not clean. */
+  readonly unmanagedWorkers: readonly string[];
   /** Whether the program has a login that is only for dhctl. */
   readonly hasInstallerSsh: boolean;
   /** Whether the program says that the provider is migrated, although no lock has the cluster. */
@@ -94,6 +96,7 @@ function renderScript(cluster: string, installation: Installation, hosts: Checke
     cluster: [
       ...Object.entries(variables).map(([name, value]) => `${name}=${quoteBashWord(value)}`),
       bashArray('hosts', hosts.lines(stringAt(dhctl.cluster._document(), 'defaultCRI'))),
+      bashArray('unmanaged_workers', installation.unmanagedWorkers),
     ].join('\n'),
     prelude: `${defineFail({ prefix: 'bootstrap.sh: ' })}\n${prelude('with_progress', 'print_progress')}`,
     host_checks: HOST_CHECKS,

@@ -199,9 +199,12 @@ install() {
 
 reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster. --destroy runs it'; }
 
+# cleanup_state HOST: prints remains or wiped, and nothing if the host does not answer.
+cleanup_state() { run_ssh "$1" 'if test -e /var/lib/bashible; then echo remains; else echo wiped; fi' < /dev/null 2> /dev/null || true; }
+
 # An older dhctl reports success even if it could not log in to clean the master.
 verify_cleanup() {
-  case $(run_ssh "$target" 'if test -e /var/lib/bashible; then echo remains; else echo wiped; fi' < /dev/null 2> /dev/null) in
+  case $(cleanup_state "$target") in
     wiped) ;;
     remains) fail "dhctl has given up the installation, but $target still has /var/lib/bashible. Unless it is about to reboot, $clean_host. Then install again" ;;
     *) warn "cannot check that dhctl has cleaned $target, which may be rebooting. If it still has /var/lib/bashible afterwards, $clean_host" ;;

@@ -1,19 +1,24 @@
-import type { StepFile, Teardown } from '../../topology/cluster-step';
+import type { StepFile, Teardown, TeardownWord } from '../../topology/cluster-step';
 import type { Host } from '../../topology/host';
 import type { DeckhouseCluster } from '../deckhouse-cluster';
 import { InstallerRegistry } from './installer-registry';
 
-/** The command with which a person destroys a Deckhouse cluster. */
-export function destroyWithScript(script: StepFile): Teardown {
-  return {
-    type: 'manual',
-    title: 'Run dhctl destroy, on a terminal. If it is interrupted, run it again',
-    commands: [[script, '--destroy']],
-  };
+const CLEAN_HOST = [
+  'sudo',
+  'bash',
+  '/var/lib/bashible/cleanup_static_node.sh',
+  '--yes-i-am-sane-and-i-understand-what-i-am-doing',
+];
+
+/** The commands with which a person destroys a Deckhouse cluster. */
+export function destroyWithScript(cluster: DeckhouseCluster, script: StepFile): Teardown {
+  const title = 'Run dhctl destroy, on a terminal. If it is interrupted, run it again';
+  return afterCleaningWorkers(cluster, title, [script, '--destroy']);
 }
 
 /** The same for a cluster that has no `bootstrap.sh`. */
-export function destroyByHand({ dhctl, release, _registry }: DeckhouseCluster, master: Host | undefined): Teardown {
+export function destroyByHand(cluster: DeckhouseCluster, master: Host | undefined): Teardown {
+  const { dhctl, release, _registry } = cluster;
   const registry = dhctl && new InstallerRegistry(dhctl, _registry);
   const repository = registry?.isDefault === false ? registry.repository : 'registry.deckhouse.io/deckhouse/EDITION';
   const mounts = ['-v', 'KEY_FILE:/tmp/key:ro', '-v', 'STATE_FOLDER:/state'];
@@ -25,11 +30,23 @@ export function destroyByHand({ dhctl, release, _registry }: DeckhouseCluster, m
     '--ssh-bastion-host=JUMP_HOST',
     '--ssh-bastion-user=JUMP_USER',
   ];
+  return afterCleaningWorkers(
+    cluster,
+    'Run dhctl of the running release. Fill in the uppercase placeholders; without a jump host, leave out the last two flags',
+    [...container, 'dhctl', 'destroy', '--cache-dir=/state', ...login],
+  );
+}
+
+/** Deckhouse's guide cleans the hosts that dhctl does not know before it runs dhctl. */
+function afterCleaningWorkers(
+  { _unmanagedWorkers: workers }: DeckhouseCluster,
+  title: string,
+  command: readonly TeardownWord[],
+): Teardown {
   return {
     type: 'manual',
-    title:
-      'Run dhctl of the running release. Fill in the uppercase placeholders; without a jump host, leave out the last two flags',
-    commands: [[...container, 'dhctl', 'destroy', '--cache-dir=/state', ...login]],
+    title: workers.length === 0 ? title : `Wipe the workers that dhctl does not clean. ${title}`,
+    commands: [...workers.map((address) => ['ssh', '-t', address, ...CLEAN_HOST]), command],
   };
 }
 

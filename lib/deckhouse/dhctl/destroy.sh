@@ -47,8 +47,20 @@ find_running_release() {
   if [[ -n $is_default_repository && -n $edition ]]; then repository=${repository%/*}/${edition,,}; fi
 }
 
+# Prints the workers that dhctl does not clean, and that may still be nodes.
+list_remaining_workers() {
+  local worker
+  for worker in "${unmanaged_workers[@]}"; do
+    case $(cleanup_state "$worker") in
+      wiped) ;;
+      remains) echo "  $worker" ;;
+      *) echo "  $worker, which does not answer" ;;
+    esac
+  done
+}
+
 run_destroy() {
-  local address answer login_name=$target
+  local address answer workers login_name=$target
   find_master
   check_identity
   if [ -z "${KVORUM_INSTALLER_IMAGE-}" ] && ! has_cached_work; then find_running_release; fi
@@ -56,6 +68,8 @@ run_destroy() {
   if [[ -z $prefix && -n $bastion ]] && ! image_has @jump_host_key@; then
     warn "to clean several masters, this dhctl switches to its own SSH key, which the jump host $bastion may reject. Run this without a jump host if you can. On a master that dhctl does not reach, $clean_host"
   fi
+  workers=$(list_remaining_workers)
+  if [ -n "$workers" ]; then warn "dhctl does not clean these workers. First, on each of them, $clean_host:"$'\n'"$workers"; fi
   # The prompt of dhctl names no cluster.
   read -rp "This destroys $cluster at $address with all its data. Type its name to continue: " answer || true
   if [ "$answer" != "$cluster" ]; then fail 'that is not its name. Nothing was deleted'; fi
@@ -66,11 +80,16 @@ run_destroy() {
 }
 
 destroy() {
+  local workers
   if ! has_tombstone; then run_destroy; fi
   if ! has_tombstone; then fail "dhctl has not finished deleting. Run this again with --destroy and the same login: it continues from $state"; fi
   remove_container
   archive "$install_state"
   if [ -n "$prefix" ]; then rm -f "$kept"; fi
   archive "$state"
+  workers=$(list_remaining_workers)
+  if [ -n "$workers" ]; then
+    fail "the control plane of $cluster is destroyed, but these workers may still run its Pods, with their data. On each of them, $clean_host:"$'\n'"$workers"
+  fi
   echo "$cluster is destroyed."
 }

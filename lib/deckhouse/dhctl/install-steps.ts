@@ -37,7 +37,8 @@ export function installSteps(
       where: 'workstation',
       applies: [context.chart.node.path],
       delivers: 'manifest',
-      _teardown: script === undefined ? destroyByHand(cluster, master) : destroyWithScript(fileOf(script.path)),
+      _teardown:
+        script === undefined ? destroyByHand(cluster, master) : destroyWithScript(cluster, fileOf(script.path)),
     },
     ...(dhctl === undefined ? [] : waitForNodes(context, cluster, dhctl, plan)),
     ...byScript.map((host, i) => joinByScript(context, host, i)),

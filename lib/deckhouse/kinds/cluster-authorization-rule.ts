@@ -18,7 +18,7 @@ export interface AuthorizationSubject {
   /**
    * Namespace of the ServiceAccount.
    *
-   * @default - none; required for a ServiceAccount
+   * @default - none; required for a ServiceAccount, and not allowed for the others
    */
   readonly namespace?: string;
 }
@@ -59,7 +59,7 @@ export type AccessLevel =
  * @see https://deckhouse.io/modules/user-authz/cr.html#clusterauthorizationrule
  */
 export interface ClusterAuthorizationRuleSpec {
-  /** Who gets the permissions. */
+  /** Who gets the permissions: at least one subject. */
   readonly subjects: readonly AuthorizationSubject[];
   /**
    * The access level: `User` can read everything except Secrets; `PrivilegedUser` can also open shells in containers;

@@ -29,7 +29,7 @@ export interface UserSpec {
    */
   readonly userID?: string;
   /**
-   * Names of groups. Outdated: a Group lists its members.
+   * Names of groups. Outdated, and rejected for a new user: a Group lists its members.
    *
    * @default - none
    */
@@ -43,8 +43,14 @@ export interface UserSpec {
   readonly ttl?: string;
 }
 
+// What Deckhouse's admission policy system-users accepts.
+const EMAIL = {
+  pattern: /^[\w+.-]+@(?:[\w-]+\.)+[\w-]{2,}$/,
+  form: 'an e-mail address of Latin letters, digits and _+.-, with a dot in its domain',
+};
+
 export const USER_SPEC = object<UserSpec>({
-  email: required(text({ pattern: /^[^\s@]+@[^\s@]+$/, form: 'an e-mail address' })),
+  email: required(text(EMAIL)),
   password: required(secret(passwordHashProblem)),
   userID: optional(text()),
   groups: optional(list(text({ minLength: 1 }))),

@@ -1,6 +1,6 @@
 import { createPrivateKey } from 'node:crypto';
 
-import { tidyPem, withoutByteOrderMark } from '../../core/values/saved-text';
+import { normalizePem, tidyPem, withoutByteOrderMark } from '../../core/values/saved-text';
 
 const PEM = /^-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\r?\n([\s\S]+?)\r?\n-----END \1-----\s*$/;
 const BASE64 = /^[A-Za-z0-9+/]+={0,2}$/;
@@ -37,10 +37,9 @@ export function encodedPrivateKeyProblem(value: string): string | undefined {
   return problem === undefined ? undefined : `${problem}, encoded in base64`;
 }
 
-/** Normalizes a private key so that ssh can load it: ssh rejects its own format with Windows line endings. */
+/** Normalizes a private key so that ssh can load it: ssh rejects its own format with Windows line endings, or without the last one. */
 export function tidyPrivateKey(value: string): string {
-  const key = tidyPem(value);
-  return key.includes('OPENSSH PRIVATE KEY') ? key.replaceAll('\r\n', '\n') : key;
+  return tidyPem(value).includes('OPENSSH PRIVATE KEY') ? normalizePem(value) : tidyPem(value);
 }
 
 /** Like `tidyPrivateKey`, for a key that is encoded in base64. */

@@ -11,7 +11,7 @@ export function isPublicKey(text: string): boolean {
   );
 }
 
-const WITH_OPTIONS = /(?:^|\s)((?:ssh-|ecdsa-|sk-)[a-z0-9@.-]+ [^\r\n]*)$/;
+const WITH_OPTIONS = /(?:^|\s)((?:ssh-|ecdsa-|sk-)[a-z0-9@.-]+ [^\r\n]*)\n?$/;
 
 /** Whether a string is a line of an authorized_keys file: a public key, perhaps after options. */
 export function isAuthorizedKey(text: string): boolean {

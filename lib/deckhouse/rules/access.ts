@@ -1,4 +1,5 @@
 import { show } from '../../core/errors/format';
+import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import type { ClusterAuthorizationRuleSpec } from '../kinds/cluster-authorization-rule';
 import type { GroupSpec } from '../kinds/group';
 import type { NodeUserSpec } from '../kinds/node-user';
@@ -94,6 +95,8 @@ export const CONTROLLER_NAME_IS_FREE = objectRule(
   },
 );
 
+const NAMESPACE_OPTIONS = ['limitNamespaces', 'namespaceSelector', 'allowAccessToSystemNamespaces'] as const;
+
 export const LIMITS_NEED_MULTI_TENANCY = treeRule(
   {
     code: 'KV3844',
@@ -108,9 +111,59 @@ export const LIMITS_NEED_MULTI_TENANCY = treeRule(
     if (tree.moduleConfig('user-authz') === undefined || tree.settings('user-authz').enableMultiTenancy === true)
       return;
     for (const { scope, fields } of tree.own<Body<ClusterAuthorizationRuleSpec>>('ClusterAuthorizationRule')) {
-      const key = (['limitNamespaces', 'namespaceSelector'] as const).find((one) => fields.spec[one] !== undefined);
+      const key = NAMESPACE_OPTIONS.find((one) => fields.spec[one] !== undefined);
       if (key !== undefined)
         report(scope, `spec.${key}`, { message: 'the ModuleConfig user-authz does not enable multi-tenancy' });
     }
+  },
+);
+
+export const SUBJECTS_ARE_VALID = objectRule<Body<ClusterAuthorizationRuleSpec>>(
+  {
+    code: 'KV3845',
+    level: 'error',
+    title: 'an authorization rule has no subjects, or an invalid one',
+    explanation:
+      'Deckhouse rejects an empty list of subjects, a User or Group with a namespace, and a ServiceAccount whose name is not a DNS name.',
+    fix: 'correct the subjects; remove a rule that has none',
+    source: "Deckhouse's webhook of user-authz",
+  },
+  ['ClusterAuthorizationRule'],
+  ({ fields: { spec } }, report) => {
+    if (spec.subjects.length === 0)
+      report('spec.subjects', { message: 'the rule has no subjects', fix: 'add a subject, or remove the rule' });
+    spec.subjects.forEach(({ kind, name, namespace }, i) => {
+      if (kind !== 'ServiceAccount' && namespace !== undefined)
+        report(`spec.subjects[${i}].namespace`, {
+          message: `a ${kind} has no namespace`,
+          given: namespace,
+          fix: 'remove it; to limit the rule to namespaces, use namespaceSelector',
+        });
+      if (kind === 'ServiceAccount' && !KUBERNETES_SUBDOMAIN_PATTERN.pattern.test(name))
+        report(`spec.subjects[${i}].name`, {
+          message: 'this is not the name of a ServiceAccount',
+          given: show(name),
+          allowed: 'lower-case letters, digits, hyphens and dots',
+          fix: 'write only its name here, and its namespace in `namespace`',
+        });
+    });
+  },
+);
+
+export const USER_LISTS_NO_GROUPS = objectRule<Body<UserSpec>>(
+  {
+    code: 'KV3846',
+    level: 'error',
+    advice: true,
+    title: 'a User lists its groups',
+    explanation:
+      'Deckhouse rejects a new User with `groups`, but an existing one may keep them. So this is a warning unless the cluster is new.',
+    fix: 'remove `groups`, and list the user in the `members` of each Group',
+    source: "Deckhouse's webhook of user-authn",
+  },
+  ['User'],
+  ({ fields: { spec } }, report) => {
+    if (spec.groups !== undefined && spec.groups.length > 0)
+      report('spec.groups', { message: 'Deckhouse does not create a User that lists groups' });
   },
 );

@@ -1,6 +1,7 @@
 import { fieldsAt, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
 import type { InitConfigurationFields } from '../kinds/dhctl/init-configuration';
+import { PUBLIC_REGISTRY, registryHost } from '../kinds/dhctl/init-configuration';
 import type { DeckhouseRelease } from '../release';
 import type { DeckhouseRegistry, DeckhouseRegistryProxy } from '../settings/deckhouse-registry';
 import { toSeconds } from '../settings/patterns';
@@ -31,6 +32,30 @@ export const HTTP_HAS_NO_CA = objectRule<InitConfigurationFields>(
     report('deckhouse.registryCA', {
       message: 'registryCA is set, but registryScheme is HTTP, which uses no certificate',
       fix: 'remove registryCA, or set registryScheme to HTTPS',
+    });
+  },
+);
+
+export const REGISTRY_HAS_CREDENTIALS = objectRule<InitConfigurationFields>(
+  {
+    code: 'KV3720',
+    level: 'error',
+    advice: true,
+    title: 'a registry has no registryDockerCfg, before 1.75',
+    explanation:
+      'dhctl needs an entry for the host of imagesRepo, even if the registry has no login. Its default has only ' +
+      'registry.deckhouse.io. A running cluster does not read the document, so this is a warning unless the cluster is new.',
+    fix: 'set registryDockerCfg; for a registry without a login, its entry is empty',
+    source: 'the config parser of dhctl 1.66 and 1.74',
+  },
+  ['InitConfiguration'],
+  ({ fields: { deckhouse }, release }, report) => {
+    const host = registryHost(deckhouse.imagesRepo);
+    if (deckhouse.registryDockerCfg !== undefined || host === PUBLIC_REGISTRY) return;
+    if (release.has('optionalRegistryCredentials')) return;
+    report('deckhouse.registryDockerCfg', {
+      message: `dhctl ${release.version} rejects the registry ${host} without registryDockerCfg`,
+      fix: `set it to Docker's config.json in base64; without a login, that file is {"auths":{"${host}":{}}}`,
     });
   },
 );

@@ -24,6 +24,7 @@ import * as releases from './releases';
 import * as scheduler from './scheduler';
 import * as scheduling from './scheduling';
 import * as wholeInstall from './whole-install';
+import * as windows from './windows';
 import * as yandex from './yandex/configuration';
 import * as yandexMachines from './yandex/machines';
 import * as yandexMigration from './yandex/migration';
@@ -54,6 +55,7 @@ const FILES = [
   scheduling,
   staticInstances,
   wholeInstall,
+  windows,
   yandex,
   yandexMachines,
   yandexMigration,

@@ -1,5 +1,7 @@
 import type { FindingType } from '../../core/errors/finding-type';
 import { asWarning } from '../../core/errors/finding-type';
+import { USER_LISTS_NO_GROUPS } from './access';
+import { REGISTRY_HAS_CREDENTIALS } from './cluster-registry';
 import { STATIC_CLUSTER_HAS_A_CNI, STATIC_CLUSTER_NAMES_ITS_CNI } from './cni';
 import { CLUSTER_HAS_A_WORKER, DHCTL_REACHES_THE_MASTERS } from './whole-install';
 import { ZONES_TAKE_MACHINES } from './yandex/configuration';
@@ -13,6 +15,8 @@ const BREAK_AN_INSTALLATION = [
   DHCTL_REACHES_THE_MASTERS,
   ZONES_TAKE_MACHINES,
   GROUPS_CAN_GROW,
+  REGISTRY_HAS_CREDENTIALS,
+  USER_LISTS_NO_GROUPS,
 ].map(({ finding }) => finding);
 
 /** The type that a finding has for objects that are not known to be for a new cluster. */

@@ -117,7 +117,7 @@ export interface DeckhouseUpdate {
    */
   readonly disruptionApprovalMode?: 'Auto' | 'Manual';
   /**
-   * When updates are installed, in UTC.
+   * When updates are installed, in UTC. A window cannot cross midnight. The mode `Manual` ignores the windows.
    *
    * @default - at any time
    */

@@ -156,7 +156,8 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 export function userEntries(path: string, part: string, props: MachineUser): readonly Entry[] {
   const { passwordHash, ...rest } = checkProps(path, USER, props, validateUser);
-  const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(passwordHashProblem) }) };
+  const keys = rest.sshAuthorizedKeys && { sshAuthorizedKeys: [...new Set(rest.sshAuthorizedKeys.map(keyLine))] };
+  const value = { ...rest, ...keys, ...(passwordHash && { passwordHash: passwordHash.checked(passwordHashProblem) }) };
   return [
     { kind: 'users', key: rest.name, part, value: renameFields(value) },
     ...numberEntries('user', part, rest.name, rest.uid),
@@ -180,8 +181,15 @@ function renameFields(value: object): Readonly<Record<string, unknown>> {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [FIELDS[key] ?? key, field]));
 }
 
+/** A key without the line end that its .pub file has. */
+function keyLine(key: string): string {
+  return key.replace(/\r?\n$/, '');
+}
+
 function validateUser({ shouldExist, ...user }: MachineUser): readonly Diagnostic[] {
-  const keys = (user.sshAuthorizedKeys ?? []).flatMap((key, i) => validateSshKey(`sshAuthorizedKeys[${i}]`, key));
+  const keys = (user.sshAuthorizedKeys ?? []).flatMap((key, i) =>
+    validateSshKey(`sshAuthorizedKeys[${i}]`, keyLine(key)),
+  );
   if (shouldExist !== false || Object.keys(user).length === 1) return keys;
   const message = 'the user is marked as removed, but has other fields';
   return [...keys, problem(CORE.wrongFormat, 'shouldExist', message, { given: Object.keys(user).join(', ') })];

@@ -465,6 +465,29 @@ describe('--destroy', () => {
     expect(docker.lines('deeds').at(-1)).toBe(`destroy ops@${address} with second`);
   });
 
+  it.each([
+    ['remains', ended(1, 'may still run its Pods'), 2],
+    ['', ended(1, '192.0.2.21, which does not answer'), 2],
+    ['wiped', ended(0, 'prod is destroyed'), 0],
+  ])('names a worker that joined by script, before the prompt and at the end: "%s"', async (state, outcome, times) => {
+    synth(
+      new ExistingHosts({
+        masters: [{ name: 'master-0', address: '192.0.2.10' }],
+        workers: [
+          { name: 'worker-0', address: '192.0.2.20' },
+          { name: 'edge-0', address: '192.0.2.21', group: 'edge' },
+        ],
+        groups: { edge: { joinBy: 'script' } },
+        ssh: KEY,
+      }),
+    );
+    runRelease('1.77.5');
+    docker.write('master-says', state);
+    const result = await destroy();
+    expect(result).toEqual(outcome);
+    expect(result.stdout.match(/192\.0\.2\.2\d/g) ?? []).toEqual(Array(times).fill('192.0.2.21'));
+  });
+
   it('deletes nothing without a terminal, a version, the name, a yes, or the right cluster', async () => {
     synth();
     expect(await bootstrap({}, '--destroy')).toMatchObject(failure('--destroy needs a terminal'));

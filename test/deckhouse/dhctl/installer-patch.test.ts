@@ -27,7 +27,7 @@ const warns = (app: ClusterApp): boolean => findingsOf(app).some(({ code }) => c
 
 it.each([
   ['1.77.3', 'registry.deckhouse.io', 'v1.77.3', false],
-  ['1.77', 'registry.deckhouse.io', 'v1.77.9', false],
+  ['1.77', 'registry.deckhouse.io', 'v1.77.10', false],
   ['1.76', 'registry.deckhouse.ru', 'v1.76.18', false],
   ['1.77', 'registry.example.com', 'v1.77.0', true],
   ['1.77.0', 'registry.example.com', 'v1.77.0', false],
@@ -40,9 +40,9 @@ it.each([
 });
 
 it.each([
-  ['1.77', '1.77.9'],
-  ['1.77.9', '1.77.2'],
-  ['1.77.9', '1.77'],
+  ['1.77', '1.77.10'],
+  ['1.77.10', '1.77.2'],
+  ['1.77.10', '1.77'],
 ])('a running cluster has no change and no warning if %s becomes %s', (before, after) => {
   const { code, text, app } = changed(program(after), adopted(program(before), folder()));
   expect([code, text, warns(app)]).toEqual([0, expect.stringContaining('nothing changes'), false]);

@@ -73,6 +73,16 @@ it('rejects Proxy in a cloud, and any setting with an unmanaged runtime', () => 
   expect(found(appOf('1.76', { install: { defaultCRI: 'NotManaged' } }))).toEqual([]);
 });
 
+it.each([
+  ['1.74', { imagesRepo }, ['KV3720 deckhouse.registryDockerCfg']],
+  ['1.75', { imagesRepo }, []],
+  ['1.74', { imagesRepo: 'registry.deckhouse.io/deckhouse/ce' }, []],
+  ['1.74', { imagesRepo, registryDockerCfg: SecretValue.fromEnv('DOCKER_CONFIG') }, []],
+])('dhctl %s needs credentials for its registry only before 1.75: %j', (release, deckhouse, expected) => {
+  const findings = findingsOf(appOf(release, { init: { deckhouse } })).filter(({ code }) => code === 'KV3720');
+  expect(findings.map(codeAndProperty)).toEqual(expected);
+});
+
 it('the ModuleConfig deckhouse always has settings, and one without them is reported', () => {
   const app = appOf('1.76', { deckhouse: {} });
   expect([configOf(app), found(app)]).toEqual([expect.stringContaining('logLevel: Info'), []]);

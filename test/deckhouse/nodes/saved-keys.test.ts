@@ -44,5 +44,7 @@ function written(name: string, saved: (text: string) => string): readonly string
 test('are written as if they came from ssh-keygen and htpasswd', () => {
   const clean = written('clean', (text) => text);
   expect(clean.join()).toContain('BEGIN OPENSSH PRIVATE KEY');
+  // As `KEY=$(cat file)` leaves them.
+  expect(written('shell', (text) => text.trimEnd())).toEqual(clean);
   expect(written('notepad', (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`)).toEqual(clean);
 });

@@ -16,7 +16,7 @@ export interface InitDeckhouse {
   /**
    * Credentials of the registry: Docker's config.json, encoded in base64. It must contain the registry's host.
    *
-   * @default - none: the public registry needs none
+   * @default - none. Before 1.75, only registry.deckhouse.io works without it
    */
   readonly registryDockerCfg?: SecretValue | string;
   /**
@@ -106,10 +106,11 @@ export const INIT_CONFIGURATION: KindTable = {
   fields: INIT_CONFIGURATION_FIELDS,
 };
 
-const PUBLIC_REGISTRY = 'registry.deckhouse.io';
+/** The host of the vendor's registry. */
+export const PUBLIC_REGISTRY = 'registry.deckhouse.io';
 
 /** The host of an image address, with the port if there is one. */
-function registryHost(imagesRepo: unknown): string {
+export function registryHost(imagesRepo: unknown): string {
   return typeof imagesRepo === 'string' && imagesRepo !== '' ? (imagesRepo.split('/')[0] ?? '') : PUBLIC_REGISTRY;
 }
 

@@ -1,7 +1,6 @@
-import type { DisruptionWindow } from '../../kinds/node-group-spec';
 import type { NodeGroupFields } from '../engine/rendered-tree';
-import type { Report } from '../engine/rule';
 import { objectRule } from '../engine/rule';
+import { reportEmptyWindows } from '../windows';
 
 export type { NodeGroupFields } from '../engine/rendered-tree';
 
@@ -211,30 +210,10 @@ export const WINDOW_ENDS_AFTER_START = objectRule<NodeGroupFields>(
   KINDS,
   ({ fields: { spec } }, report) => {
     for (const mode of ['automatic', 'rollingUpdate'] as const) {
-      spec.disruptions?.[mode]?.windows?.forEach((window, i) =>
-        reportEmptyWindow(window, `spec.disruptions.${mode}.windows[${i}]`, report),
-      );
+      reportEmptyWindows(spec.disruptions?.[mode]?.windows, `spec.disruptions.${mode}.windows`, report);
     }
   },
 );
-
-function reportEmptyWindow({ from, to }: DisruptionWindow, property: string, report: Report): void {
-  if (minutes(from) < minutes(to)) return;
-  const until = minutes(to) === 0 ? '' : `, and 0:00 to ${to}`;
-  report(property, {
-    message: 'the window ends before it starts',
-    given: `${from} to ${to}`,
-    fix:
-      minutes(from) === minutes(to)
-        ? 'for the whole day, leave the window out, or write 0:00 to 23:59'
-        : `for a window over midnight write ${from} to 23:59${until}`,
-  });
-}
-
-function minutes(time: string): number {
-  const [hours = '0', rest = '0'] = time.split(':');
-  return Number(hours) * 60 + Number(rest);
-}
 
 export const TAINTS_ARE_UNIQUE = objectRule<NodeGroupFields>(
   {

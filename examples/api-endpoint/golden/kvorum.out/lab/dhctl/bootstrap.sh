@@ -336,6 +336,7 @@ has_connection=''
 has_installer_login=''
 asks_password=''
 hosts=('master01 10.150.0.161 master managed no-password 22 - -' 'master02 10.150.0.162 master managed no-password 22 - -' 'master03 10.150.0.163 master managed no-password 22 - -')
+unmanaged_workers=()
 here=$(cd "$(dirname "$0")" && pwd)
 read_logins "$here/.."
 # Two clusters may have the same name, but not the same first master, unless they are in different places in a cloud.
@@ -857,9 +858,12 @@ install() {
 
 reject_abort() { fail 'the installation has finished, so only "dhctl destroy" can delete the cluster. --destroy runs it'; }
 
+# cleanup_state HOST: prints remains or wiped, and nothing if the host does not answer.
+cleanup_state() { run_ssh "$1" 'if test -e /var/lib/bashible; then echo remains; else echo wiped; fi' < /dev/null 2> /dev/null || true; }
+
 # An older dhctl reports success even if it could not log in to clean the master.
 verify_cleanup() {
-  case $(run_ssh "$target" 'if test -e /var/lib/bashible; then echo remains; else echo wiped; fi' < /dev/null 2> /dev/null) in
+  case $(cleanup_state "$target") in
     wiped) ;;
     remains) fail "dhctl has given up the installation, but $target still has /var/lib/bashible. Unless it is about to reboot, $clean_host. Then install again" ;;
     *) warn "cannot check that dhctl has cleaned $target, which may be rebooting. If it still has /var/lib/bashible afterwards, $clean_host" ;;
@@ -951,8 +955,20 @@ find_running_release() {
   if [[ -n $is_default_repository && -n $edition ]]; then repository=${repository%/*}/${edition,,}; fi
 }
 
+# Prints the workers that dhctl does not clean, and that may still be nodes.
+list_remaining_workers() {
+  local worker
+  for worker in "${unmanaged_workers[@]}"; do
+    case $(cleanup_state "$worker") in
+      wiped) ;;
+      remains) echo "  $worker" ;;
+      *) echo "  $worker, which does not answer" ;;
+    esac
+  done
+}
+
 run_destroy() {
-  local address answer login_name=$target
+  local address answer workers login_name=$target
   find_master
   check_identity
   if [ -z "${KVORUM_INSTALLER_IMAGE-}" ] && ! has_cached_work; then find_running_release; fi
@@ -960,6 +976,8 @@ run_destroy() {
   if [[ -z $prefix && -n $bastion ]] && ! image_has 1.77.3; then
     warn "to clean several masters, this dhctl switches to its own SSH key, which the jump host $bastion may reject. Run this without a jump host if you can. On a master that dhctl does not reach, $clean_host"
   fi
+  workers=$(list_remaining_workers)
+  if [ -n "$workers" ]; then warn "dhctl does not clean these workers. First, on each of them, $clean_host:"$'\n'"$workers"; fi
   # The prompt of dhctl names no cluster.
   read -rp "This destroys $cluster at $address with all its data. Type its name to continue: " answer || true
   if [ "$answer" != "$cluster" ]; then fail 'that is not its name. Nothing was deleted'; fi
@@ -970,12 +988,17 @@ run_destroy() {
 }
 
 destroy() {
+  local workers
   if ! has_tombstone; then run_destroy; fi
   if ! has_tombstone; then fail "dhctl has not finished deleting. Run this again with --destroy and the same login: it continues from $state"; fi
   remove_container
   archive "$install_state"
   if [ -n "$prefix" ]; then rm -f "$kept"; fi
   archive "$state"
+  workers=$(list_remaining_workers)
+  if [ -n "$workers" ]; then
+    fail "the control plane of $cluster is destroyed, but these workers may still run its Pods, with their data. On each of them, $clean_host:"$'\n'"$workers"
+  fi
   echo "$cluster is destroyed."
 }
 
