@@ -1,3 +1,4 @@
+import { describeDiskProblem } from '../app/writer/disk-problem';
 import { KvorumError } from '../core/errors/error';
 import { paintFinding, styleOf } from '../core/terminal/style';
 import { packageVersion } from '../tools/package-manifest';
@@ -96,7 +97,8 @@ export function run(args: readonly string[], output: TextSink, errors: TextSink)
     // Library and file system errors explain themselves. Any other error is a bug, so its stack is printed.
     const isExpected = e instanceof CommandError || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
-    err.write(paintFinding(`kvorum: ${(e as Error).message}\n`, 'error', styleOf(err)));
+    const message = [describeDiskProblem(e), (e as Error).message].filter(Boolean).join(': ');
+    err.write(paintFinding(`kvorum: ${message}\n`, 'error', styleOf(err)));
     return EXIT.failure;
   };
   try {

@@ -1,4 +1,5 @@
 /** Files that an editor or a full disk has damaged. */
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { join } from 'node:path';
 
@@ -32,7 +33,7 @@ test('a full disk leaves nothing behind, and the message names the file', () => 
   });
   expect(() => writeOutput(old, 'new')).toThrow('old.ign');
   expect(() => writeOutput(join(folder(), 'new.ign'), 'new')).toThrow('new.ign');
-  expect(() => changeLock(join(folder(), 'lock.json'), () => Lock.EMPTY)).toThrow(/lock.json.*no space/);
+  expect(() => changeLock(join(folder(), 'lock.json'), () => Lock.EMPTY)).toThrow(/lock.json.*the disk is full/);
   expect(textsBelow(folder())).toEqual({ 'old.ign': 'old' });
 });
 
@@ -52,4 +53,18 @@ test.each([
   const file = saved('a.ign', Buffer.from(JSON.stringify(config), encoding));
   const { code, err } = kvorum('ignition', 'merge', file, file);
   expect([code, err.includes('a.ign is not UTF-8')]).toEqual([0, warns]);
+});
+
+test('a lock in UTF-16 is reported as that', () => {
+  const text = '\ufeff{"version":1,"clusters":{}}';
+  expect(() => Lock.read(saved('lock.json', Buffer.from(text, 'utf16le')))).toThrow(/KV8501.*saved as UTF-16/);
+  expect(Lock.read(saved('lock.json', text))!.clusters).toEqual([]);
+});
+
+test('the next write removes the copy that a killed one has left', () => {
+  const ended = spawnSync(process.execPath, ['--version']).pid;
+  const kept = [`lock.json.${process.ppid}.new`, `other.json.${ended}.new`];
+  for (const name of [`lock.json.${ended}.new`, `lock.json.${process.pid}.new`, ...kept]) saved(name, '');
+  writeOutput(saved('lock.json', 'old'), 'new');
+  expect(Object.keys(textsBelow(folder())).sort()).toEqual(['lock.json', ...kept]);
 });

@@ -64,3 +64,35 @@ it('keeps a file that has appeared since the folder was checked', () => {
   expect(() => createProject(folder(), () => FILES)).toThrow('is not empty');
   expect(entriesOf(folder())).toEqual(['cluster.ts']);
 });
+
+describe.each([1, 2, 3])('after a run was killed with %d entries moved', (successes) => {
+  beforeEach(() => {
+    // A killed process does not clean up.
+    jest.spyOn(fs, 'rmSync').mockImplementation(() => undefined);
+    failAt('renameSync', successes);
+    expect(() => createProject(folder(), () => FILES)).toThrow();
+    jest.restoreAllMocks();
+    expect(entriesOf(folder())).toHaveLength(successes + 1);
+  });
+
+  it('the next one writes its own project', () => {
+    requireEmptyFolder(folder(), '.');
+    createProject(folder(), () => ({ 'main.ts': 'new', 'README.md': 'new' }));
+    expect(entriesOf(folder())).toEqual(['README.md', 'main.ts']);
+  });
+
+  it('a file that was edited since stays', () => {
+    const edited = join(folder(), 'cluster.ts');
+    fs.writeFileSync(edited, 'mine');
+    fs.utimesSync(edited, new Date(), new Date(Date.now() + 60_000));
+    expect(() => createProject(folder(), () => FILES)).toThrow('is not empty (cluster.ts)');
+    expect(fs.readFileSync(edited, 'utf8')).toBe('mine');
+  });
+});
+
+it('keeps a whole project whose run was killed before it cleaned up', () => {
+  jest.spyOn(fs, 'rmSync').mockImplementation(() => undefined);
+  createProject(folder(), () => FILES);
+  jest.restoreAllMocks();
+  expect(() => requireEmptyFolder(folder(), '.')).toThrow('is not empty');
+});

@@ -30,6 +30,15 @@ test('an uncaught error prints under the name of its class', () => {
   expect(stderr).not.toContain(join(checkout, 'build'));
 });
 
+test.each([
+  ['language: typescript', true],
+  ['app: [node, main.js]', true],
+  ['app: "true"', false],
+])('plan says that cdk8s.yaml has no usable app: %s', (text, isSaid) => {
+  const { status, stderr } = shell(`echo '${text}' > cdk8s.yaml; node '${main}' plan`);
+  expect([status, stderr.includes('cdk8s.yaml has no `app`')]).toEqual([1, isSaid]);
+});
+
 test('classes have their own names in messages', () => {
   const text = "console.log(SecretValue.name); new OutputFile(SecretValue.fromEnv('X').constructor, 'x');";
   expect(run('node', ['-e', program(text)], folder).stdout).toBe('SecretValue\n');

@@ -6,6 +6,7 @@ import type { FindingType } from '../../core/errors/finding-type';
 import { KvorumError } from '../../core/errors/error';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
+import { describeDiskProblem } from './disk-problem';
 import type { WrittenFolder } from './written-list';
 
 /** A file that is about to be written. */
@@ -38,7 +39,7 @@ export class OutputFolder {
   public readonly foldersInTheWay: ReadonlySet<string>;
 
   private readonly seen = new Map<string, Stats | undefined>();
-  private readonly writable = new Map<string, boolean>();
+  private readonly writable = new Set<string>();
   private readonly emptied = new Map<string, boolean>();
   private readonly wanted: ReadonlySet<string>;
   private readonly staleSet: ReadonlySet<string>;
@@ -163,7 +164,7 @@ export class OutputFolder {
       if (here === undefined && at !== dirname(at)) continue;
       if (!followLinks(at)?.isDirectory())
         return this.problem(APP.notAFolder, `${this.name} cannot be a folder: ${at} is not a folder`);
-      return isWritable(at) ? undefined : this.problem(APP.notWritable, `${this.name} cannot be written to`);
+      return this.accessProblem(at, this.name);
     }
   }
 
@@ -199,11 +200,21 @@ export class OutputFolder {
 
   private parentProblem(folder: string): KvorumError | undefined {
     if (this.staleSet.has(folder)) return undefined;
-    if (!this.writable.has(folder)) {
-      this.writable.set(folder, this.stat(folder) === undefined || isWritable(this.absolute(folder)));
+    if (this.writable.has(folder) || this.stat(folder) === undefined) return undefined;
+    const problem = this.accessProblem(this.absolute(folder), join(this.name, folder));
+    if (problem === undefined) this.writable.add(folder);
+    return problem;
+  }
+
+  /** @param name The folder in the message. */
+  private accessProblem(path: string, name: string): KvorumError | undefined {
+    try {
+      accessSync(path, constants.W_OK | constants.X_OK);
+      return undefined;
+    } catch (e) {
+      const message = [`${name} cannot be written to`, describeDiskProblem(e)].filter(Boolean).join(': ');
+      return this.problem(APP.notWritable, message);
     }
-    const message = `${join(this.name, folder)} cannot be written to`;
-    return this.writable.get(folder) === true ? undefined : this.problem(APP.notWritable, message);
   }
 
   /** Whether everything in a folder is about to be removed anyway. */
@@ -289,14 +300,5 @@ function followLinks(path: string): Stats | undefined {
     return statSync(path);
   } catch {
     return undefined;
-  }
-}
-
-function isWritable(path: string): boolean {
-  try {
-    accessSync(path, constants.W_OK | constants.X_OK);
-    return true;
-  } catch {
-    return false;
   }
 }

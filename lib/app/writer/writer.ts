@@ -5,6 +5,7 @@ import { KvorumError, raise } from '../../core/errors/error';
 import { APP } from '../codes';
 import { hashOf } from '../hash';
 import { Commit } from './commit';
+import { describeDiskProblem } from './disk-problem';
 import { NeededFolders } from './folders';
 import type { JournalFile, JournalFolder } from './journal';
 import { writeJournal } from './journal';
@@ -313,7 +314,8 @@ export function writeError(e: unknown, { written, missing, removed } = NO_PROGRE
       : `written: ${list(written)}; not written: ${list(missing)}${gone}`;
   const place = dest ?? path;
   const where = place === undefined ? '' : ` at ${place.replace(IN_A_RUN, '')}`;
-  return new KvorumError(APP.writeFailed, undefined, { message: `writing failed with ${code}${where}; ${what}` });
+  const message = [`writing failed with ${code}${where}`, describeDiskProblem(e), what].filter(Boolean).join('; ');
+  return new KvorumError(APP.writeFailed, undefined, { message });
 }
 
 function newerOutput(home: string): KvorumError {

@@ -10,7 +10,7 @@ import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Schema } from '../../core/schema/schema';
 import { integer, map, object, optional, required, text as textField } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
-import { withoutByteOrderMark } from '../../core/values/saved-text';
+import { encodingOf, withoutByteOrderMark } from '../../core/values/saved-text';
 import { isOlderRelease, LIBRARY_VERSION } from '../../core/version';
 import { NotJson } from '../../yaml/json-tokens';
 import { LineMap } from '../../yaml/line-map';
@@ -99,7 +99,10 @@ export class Lock {
    */
   public static read(file: string): Lock | undefined {
     try {
-      return Lock.parse(readFileSync(file, 'utf8'), file);
+      const bytes = readFileSync(file);
+      if (encodingOf(bytes) === 'utf-8') return Lock.parse(bytes.toString(), file);
+      const details = { message: 'the file is saved as UTF-16', fix: 'save it as UTF-8, or restore it from git' };
+      return raise(new KvorumError(CHANGES.badLock, file, details));
     } catch (e) {
       const { code } = e as { readonly code?: string };
       if (KvorumError.isKvorumError(e) || code === undefined) throw e;

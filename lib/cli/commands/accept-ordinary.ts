@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { describeChange } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
 import { takeOrdinaryChanges } from '../../plan/delivered-changes';
-import { changeLock } from '../../tools/accept/locked-file';
+import { changeLock, reportAfterwards } from '../../tools/accept/locked-file';
 import type { DowngradeConsent } from '../../tools/accept/newer-release';
 import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
@@ -97,12 +97,14 @@ function acceptIn(
   const paths = [...new Set(locked.map(({ path }) => path))];
   for (const path of paths) rejectNewerLock(Lock.read(path), path, consent);
   const changed = paths.filter((path) =>
-    changeLock(path, (before) => {
-      if (before === undefined) throw new CommandError(`there is no ${path}: run \`kvorum accept --adopt\` first`);
-      return locked
-        .filter((one) => one.path === path)
-        .reduce((lock, one) => withOrdinary(lock, before, one, program, out), before);
-    }),
+    reportAfterwards(out, (held) =>
+      changeLock(path, (before) => {
+        if (before === undefined) throw new CommandError(`there is no ${path}: run \`kvorum accept --adopt\` first`);
+        return locked
+          .filter((one) => one.path === path)
+          .reduce((lock, one) => withOrdinary(lock, before, one, program, held), before);
+      }),
+    ),
   );
   out.write(changed.length === 0 ? 'There is nothing to commit.\n' : `Commit ${changed.join(' and ')}.\n`);
   return EXIT.ok;

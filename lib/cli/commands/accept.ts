@@ -2,7 +2,7 @@ import { isOutdated } from '../../app/last-synth';
 import { Lock } from '../../changes/lock/lock';
 import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
 import { applyCorrections } from '../../tools/accept/corrections';
-import { changeLock } from '../../tools/accept/locked-file';
+import { changeLock, reportAfterwards } from '../../tools/accept/locked-file';
 import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
 import type { ClusterPlaces } from '../../tools/project/output-places';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
@@ -53,18 +53,20 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
   }
   for (const [path, ofLock] of Map.groupBy(places, ({ lock }) => lock)) {
     const journals: string[] = [];
-    const change = (lock: Lock | undefined, place: ClusterPlaces): Lock => {
+    const change = (lock: Lock | undefined, place: ClusterPlaces, held: TextSink): Lock => {
       const { names, output } = place;
       const options = { ...values, output, lock: path };
       if (values.forget === true) return forgetClusters(lock, names);
       if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, names, values.correct);
       if (outdated.has(place) && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, names, options);
-      return acceptChanges(lock, names, options, journals, out);
+      return acceptChanges(lock, names, options, journals, held);
     };
-    const isChanged = changeLock(path, (lock) => {
-      rejectNewerLock(lock, path, downgradeConsent(values));
-      return ofLock.reduce(change, lock)!;
-    });
+    const isChanged = reportAfterwards(out, (held) =>
+      changeLock(path, (lock) => {
+        rejectNewerLock(lock, path, downgradeConsent(values));
+        return ofLock.reduce((next, place) => change(next, place, held), lock)!;
+      }),
+    );
     journals.forEach(archiveJournal);
     out.write(`${path} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
   }

@@ -51,6 +51,11 @@ export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: 
   const seconds = parseTimeout(values.timeout);
   const program = programOf(values);
   if (program !== undefined) return planOfProgram(program, seconds, positionals, values, out, err);
+  if (values.output === undefined && existsSync('cdk8s.yaml')) {
+    err.write(
+      'cdk8s.yaml has no `app` with a command, so the program is not run. Add one, such as `app: node main.js`, or pass --app.\n',
+    );
+  }
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
     throw new CommandError(

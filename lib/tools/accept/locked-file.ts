@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Lock } from '../../changes/lock/lock';
 import { writeOutput } from '../system/files';
 import { takePidFile } from '../system/pid-file';
+import type { TextSink } from '../system/text-sink';
 
 /**
  * Updates a lock file while excluding any other `kvorum accept`. The command must have called `rejectNewerLock`.
@@ -27,4 +28,12 @@ export function changeLock(
   } finally {
     release();
   }
+}
+
+/** Runs an action that changes a lock, and passes on its messages only once it has succeeded: they say what was recorded. */
+export function reportAfterwards<T>(out: TextSink, action: (held: TextSink) => T): T {
+  let messages = '';
+  const result = action({ write: (text) => (messages += text) });
+  out.write(messages);
+  return result;
 }

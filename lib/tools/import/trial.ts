@@ -8,6 +8,7 @@ import { policyFileOf } from '../../existing/check/audit';
 import { Inventory } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';
 import { writeProject } from '../scaffold/write-project';
+import { requireTemporarySpace } from '../system/files';
 import type { Difference } from './compare-objects';
 import { diffImportedObject } from './compare-objects';
 import type { Draft } from './draft';
@@ -65,6 +66,7 @@ function sourceObjectKey({ group, identity }: SourceObject): string {
 }
 
 function renderDraft({ files, paragraphs }: Draft): readonly RenderedFile[] {
+  requireTemporarySpace();
   const folder = mkdtempSync(join(tmpdir(), 'kvorum-import-'));
   try {
     writeProject(folder, Object.fromEntries(files));

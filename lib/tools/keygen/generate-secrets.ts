@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, randomInt } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
-import { chmodSync, closeSync, existsSync, fsyncSync, linkSync, mkdirSync, openSync, readdirSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, fsyncSync, linkSync, openSync, readdirSync } from 'node:fs';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -19,6 +19,7 @@ import {
   SERVICE_ACCOUNT,
 } from '../../kubeadm/props/secrets/files';
 import { CommandError } from '../system/errors';
+import { createFolders } from '../system/files';
 import type { KeyAlgorithm } from './key-algorithms';
 import { createSelfSignedAuthority } from './self-signed';
 
@@ -61,7 +62,7 @@ interface Step {
  * @throws KeygenError and KV1582 before anything is written, and file system errors.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
-  makePrivateFolder(folder);
+  createFolders(folder, OWNER_ONLY);
   const steps = [
     ...stepsFor(KEY_MAKERS[algorithm]),
     ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
@@ -85,17 +86,6 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     return missing.map(({ file }) => file);
   } finally {
     lock.release();
-  }
-}
-
-/** Node's recursive mkdir reports a read-only disk as a missing file. */
-function makePrivateFolder(folder: string): void {
-  if (existsSync(folder)) return;
-  makePrivateFolder(dirname(folder));
-  try {
-    mkdirSync(folder, { mode: OWNER_ONLY });
-  } catch (e) {
-    if ((e as NodeJS.ErrnoException).code !== 'EEXIST') throw e;
   }
 }
 
@@ -172,7 +162,7 @@ function lostEncryptionKey(folder: string): string {
 /** Writes a file under a temporary name and then gives it its final name, never overwriting another file. */
 function place(content: string, temporary: string, target: string): void {
   const parent = dirname(target);
-  mkdirSync(parent, { recursive: true, mode: OWNER_ONLY });
+  createFolders(parent, OWNER_ONLY);
   writeFileSync(temporary, content, { flag: 'wx', mode: SECRET_MODE, flush: true });
   try {
     linkSync(temporary, target);

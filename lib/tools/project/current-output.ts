@@ -176,8 +176,12 @@ class OutputSearch {
       return 'The output is outdated, but another kvorum command is using it.';
     }
     // The plan has compiled it.
-    return this.run({ ...program, compiler: undefined }, { writesOutput: true }, () => undefined).catch((e: unknown) =>
-      this.noteFailure(e, 'The output is outdated, and the synth fails, for example because secrets are missing.'),
+    return this.run({ ...program, compiler: undefined }, { writesOutput: true }, () => undefined).catch(
+      (e: unknown) => {
+        const summary = this.noteFailure(e, 'The output is outdated, and the synth fails:');
+        const lines = this.messages.trimEnd().split('\n');
+        return `${summary} ${lines.find((line) => ERROR_CODE.test(line)) ?? lines.at(-1)}`;
+      },
     );
   }
 

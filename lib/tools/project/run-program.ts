@@ -9,6 +9,7 @@ import { EMERGENCY } from '../../core/errors/emergency';
 import { styleOf, styleVariables } from '../../core/terminal/style';
 import { LIBRARY_VERSION } from '../../core/version';
 import { CommandError } from '../system/errors';
+import { requireTemporarySpace } from '../system/files';
 import type { ShellOptions } from '../system/shell';
 import { runShell } from '../system/shell';
 import type { TextSink } from '../system/text-sink';
@@ -61,6 +62,7 @@ export async function planProgram<T>(
   read: (apps: readonly AppPlan[]) => T,
 ): Promise<T> {
   const { command, compiler, env } = program;
+  requireTemporarySpace();
   if (compiler !== undefined) await run(compiler, { ...options, env }, err);
   const place = mkdtempSync(join(tmpdir(), 'kvorum-plan-'));
   try {

@@ -10,6 +10,7 @@ import type { ClusterFiles, SynthesizedCluster } from '../project/deployed-clust
 import type { UsableOutput } from '../project/last-output';
 import { confirmCluster, rejectOtherOwner } from '../project/other-cluster';
 import { CommandError, suggestSimilar, UsageError } from '../system/errors';
+import { requireTemporarySpace } from '../system/files';
 import { formatKvorum } from '../system/invocation';
 import type { TextSink } from '../system/text-sink';
 
@@ -48,6 +49,7 @@ export class RunbookFolder {
   public async start(name: string, args: readonly string[]): Promise<number> {
     const script = this.scriptOf(name);
     if (!args.includes('--help') && !args.includes('-h')) this.checkCluster(name);
+    requireTemporarySpace();
     if (this.err.isTTY === true) this.err.write(`Running ${name} for ${this.cluster.name}\n`);
     const env = { KVORUM_RUN: this.prefix, ...this.kubeconfigVariable() };
     const { status, output } = await runCommand(

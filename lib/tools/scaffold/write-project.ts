@@ -1,8 +1,20 @@
-import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
+import { describeDiskProblem } from '../../app/writer/disk-problem';
 import { packageFolder, packageManifest } from '../package-manifest';
 import { CommandError } from '../system/errors';
+import { createFolders, isOtherProcess } from '../system/files';
 import { findOrigin } from './origin';
 import { packSelf } from './package-archive';
 import type { Versions } from './project-files';
@@ -11,6 +23,8 @@ import type { Versions } from './project-files';
 const UNFINISHED = '.kvorum-unfinished-';
 // Nothing can be synthesized without this file.
 const ENTRY_POINT = 'main.ts';
+// In the hidden folder: the names that are about to be moved out of it.
+const MOVING = '.moving';
 
 /** Writes a project that depends on this copy of the library, and returns the paths of its files. */
 export function createProject(
@@ -44,15 +58,18 @@ function writeAllOrNothing(folder: string, files: ProjectFiles): void {
   const parent = isNew ? dirname(folder) : folder;
   const prefix = isNew ? `.${basename(folder)}${UNFINISHED}` : UNFINISHED;
   const staging = join(parent, `${prefix}${process.pid}`);
-  const outermostCreated = mkdirSync(parent, { recursive: true });
+  let outermostCreated: string | undefined;
   const moved: string[] = [];
   try {
+    outermostCreated = createFolders(parent);
+    for (const name of isNew ? [] : findLeftovers(folder)) rmSync(join(folder, name), { recursive: true });
     rmSync(staging, { recursive: true, force: true });
     writeProject(staging, files);
     requireEmptyFolder(folder, folder);
     if (isNew) renameSync(staging, folder);
     else {
       const names = readdirSync(staging).sort((a, b) => Number(a === ENTRY_POINT) - Number(b === ENTRY_POINT));
+      writeFileSync(join(staging, MOVING), names.join('\n'));
       for (const name of names) {
         renameSync(join(staging, name), join(folder, name));
         moved.push(join(folder, name));
@@ -63,13 +80,36 @@ function writeAllOrNothing(folder: string, files: ProjectFiles): void {
     if (outermostCreated !== undefined) removeEmptyFolders(parent, outermostCreated);
     const { syscall, message } = e as NodeJS.ErrnoException;
     if (syscall === undefined) throw e;
-    throw new CommandError(`the project cannot be written to ${folder}, and nothing was changed: ${message}`);
+    const cause = describeDiskProblem(e) ?? message;
+    throw new CommandError(`the project cannot be written to ${folder}, and nothing was changed: ${cause}`);
   }
   // These include the folders of runs that were killed.
   for (const name of readdirSync(parent)) {
     const isStaging = name.startsWith(prefix) && /^\d+$/.test(name.slice(prefix.length));
     if (isStaging) rmSync(join(parent, name), { recursive: true, force: true });
   }
+}
+
+/** The entries that killed runs have moved into a folder, and that nobody has edited since. */
+function findLeftovers(folder: string): readonly string[] {
+  const entries = readdirSync(folder);
+  return entries.flatMap((name) => {
+    const [list, entryPoint] = [join(folder, name, MOVING), join(folder, name, ENTRY_POINT)];
+    // The entry point is moved last, so without it the project is complete.
+    if (!name.startsWith(UNFINISHED) || !existsSync(list) || !existsSync(entryPoint)) return [];
+    if (isOtherProcess(Number(name.slice(UNFINISHED.length)))) return [];
+    const { mtimeMs } = statSync(list);
+    return readFileSync(list, 'utf8')
+      .split('\n')
+      .filter((one) => entries.includes(one) && !existsSync(join(folder, name, one)))
+      .filter((one) => !hasNewerFile(join(folder, one), mtimeMs));
+  });
+}
+
+function hasNewerFile(path: string, time: number): boolean {
+  const entry = lstatSync(path);
+  if (!entry.isDirectory()) return entry.mtimeMs > time;
+  return readdirSync(path).some((name) => hasNewerFile(join(path, name), time));
 }
 
 /** Removes a folder and its parents up to `outermost`, as far as they are empty. */
@@ -80,7 +120,7 @@ function removeEmptyFolders(folder: string, outermost: string): void {
 /** Writes new files below a folder. */
 export function writeProject(folder: string, files: ProjectFiles): void {
   for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    createFolders(dirname(join(folder, path)));
     writeFileSync(join(folder, path), content, { flag: 'wx' });
   }
 }
@@ -91,7 +131,8 @@ export function requireEmptyFolder(folder: string, given: string, example = 'kvo
   if (known === undefined) return;
   if (!known.isDirectory()) throw new CommandError(`${given} is a file: choose a new or empty folder`);
   // A freshly created or cloned repository also counts as empty.
-  const [other] = readdirSync(folder).filter((name) => name !== '.git' && !name.startsWith(UNFINISHED));
+  const ignored = ['.git', ...findLeftovers(folder)];
+  const other = readdirSync(folder).find((name) => !ignored.includes(name) && !name.startsWith(UNFINISHED));
   if (other !== undefined) {
     throw new CommandError(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
   }

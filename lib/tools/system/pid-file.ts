@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 
-import { isRunning } from '../../app/writer/is-running';
+import { describeDiskProblem } from '../../app/writer/disk-problem';
 import { CommandError } from './errors';
-import { createFile } from './files';
+import { createFile, isOtherProcess } from './files';
 
 /** The file in a cluster's folder that `kvorum apply`, `restore` and `destroy` take. */
 export const APPLY_PID_FILE = 'apply.pid';
@@ -11,8 +11,7 @@ export const APPLY_PID_FILE = 'apply.pid';
 export function findHolder(file: string): number | undefined {
   if (!existsSync(file)) return undefined;
   const holder = Number(readFileSync(file, 'utf8'));
-  // In a container, each run may have the same ID.
-  return holder !== process.pid && isRunning(holder) ? holder : undefined;
+  return isOtherProcess(holder) ? holder : undefined;
 }
 
 /**
@@ -29,7 +28,7 @@ export function takePidFile(file: string, command: string): () => void {
     take();
   } catch (e) {
     if ((e as NodeJS.ErrnoException).code !== 'EEXIST') {
-      throw new CommandError(`${file} cannot be written: ${(e as Error).message}`);
+      throw new CommandError(`${file} cannot be written: ${describeDiskProblem(e) ?? (e as Error).message}`);
     }
     const owner = findHolder(file);
     if (owner !== undefined)
