@@ -90,10 +90,10 @@ export const EXISTING = {
   tooLarge: defineFinding('existing', {
     code: 'KV9011',
     level: 'error',
-    title: 'a file is too large to be read',
+    title: 'the input is too large to be read',
     explanation:
-      'A file may have 2,000,000 keys and values, and its aliases may repeat 16 MiB of text. Larger ones would exhaust the memory of a small CI runner.',
-    fix: 'split the file, or leave it out with --exclude',
+      'All files together may have 64 MiB of text and 2,000,000 keys and values, and their aliases may repeat 16 MiB of text. More would exhaust the memory of a small CI runner.',
+    fix: 'read fewer or smaller files at once, or leave some out with --exclude',
     source: 'kvorum',
   }),
 };

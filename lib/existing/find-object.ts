@@ -38,3 +38,8 @@ export function findObject(scope: IConstruct, kind: string, name: string, namesp
     }),
   );
 }
+
+/** The path of a field, as a `JsonPatch` takes it. */
+export function jsonPointer(keys: readonly string[]): string {
+  return keys.map((key) => `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+}

@@ -7,13 +7,14 @@ import { isPlain } from '../core/schema/type-guards';
 import { mayHoldSecret } from '../core/secrets/secret-names';
 import { secretsInText } from '../core/secrets/secrets-in-text';
 import { decodeBase64 } from '../deckhouse/nodes/private-key';
+import { groupOf } from '../deckhouse/rules/engine/rendered-object';
 import { decodeText } from '../yaml/bytes';
 import { throwYamlError, YamlError } from '../yaml/error';
 import type { StreamDocument } from '../yaml/kubernetes/documents';
 import { readDocuments } from '../yaml/kubernetes/documents';
-import type { SourceNode } from '../yaml/kubernetes/node';
+import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
-import { LimitError } from '../yaml/read-limits';
+import { LimitError, ReadLimits } from '../yaml/read-limits';
 import { EXISTING } from './codes';
 import type { InputFile, SkipReason } from './input-files';
 import { secretsOfObject } from './secrets/object-secrets';
@@ -34,6 +35,10 @@ export const EMBEDDED: Readonly<Record<string, string>> = {
   'ConfigMap/kube-system/kube-proxy': 'config.conf',
 };
 
+/** The formats whose text the checks need. */
+const CHECKED_FORMATS: ReadonlySet<FileFormat> = new Set(['haproxy', 'keepalived', 'butane', 'ignition']);
+// The depth of the items of a list.
+const DEEPEST_OBJECT = 2;
 const TEMPLATE_MARK = /\{[{%]/;
 const TEMPLATE_EXPRESSION = /\{\{(?:-? .{1,200} -?|[a-z_.]{1,99})\}\}/;
 // The depth limit for the library's copies of props.
@@ -54,7 +59,11 @@ export class Inventory {
   /** The problems that were found while reading. */
   public readonly problems: Diagnostic<ObjectPlace>[] = [];
 
-  public constructor(files: readonly InputFile[]) {
+  /** @param limits What other files of the same input have used of the limits. */
+  public constructor(
+    files: readonly InputFile[],
+    private limits = new ReadLimits(),
+  ) {
     for (const input of files) this.read(new SourceText(input));
   }
 
@@ -78,19 +87,29 @@ export class Inventory {
     if (failure !== undefined) return this.report(file, 0, { start: 0, end: 0 }, EXISTING.unreadable, failure);
     if (patchAdvice !== undefined) return this.readPatches(file);
     const format = skipped ?? formatOf(file);
-    if (format !== undefined) {
-      this.others.set(file, format);
+    if (format !== undefined && !CHECKED_FORMATS.has(format)) {
+      this.others.set(withoutText(file), format);
       return;
     }
-    const documents = readDocuments(file.text);
-    const problem = documents.at(-1)?.problem;
-    if (problem instanceof LimitError) {
-      // Quoting a line would mean searching the whole file for secrets.
-      const blank = new SourceText({ ...file.input, content: '' }, file.outer);
-      return this.report(blank, 0, { start: 0, end: 0 }, EXISTING.tooLarge, { message: problem.message });
+    // A file that is dropped does not count.
+    const limits = this.limits.copy();
+    let documents: readonly StreamDocument[] = [];
+    try {
+      limits.addText(file.text);
+      if (format === undefined) documents = readDocuments(file.text, limits);
+    } catch (e) {
+      if (!(e instanceof LimitError)) throw e;
+      return this.reportTooLarge(file, e);
     }
+    const problem = documents.at(-1)?.problem;
+    if (problem instanceof LimitError) return this.reportTooLarge(file, problem);
     if (documents.some((document) => isTemplate(file, document))) {
-      this.others.set(file, 'template');
+      this.others.set(withoutText(file), 'template');
+      return;
+    }
+    this.limits = limits;
+    if (format !== undefined) {
+      this.others.set(file, format);
       return;
     }
     if (file.text.includes('\ufffd'))
@@ -101,8 +120,17 @@ export class Inventory {
   /** A patch may lack anything, so its problems are dropped. */
   private readPatches(file: SourceText): void {
     const { name, content } = file.input;
-    this.patchFiles.push(file);
-    for (const object of new Inventory([{ name, content }]).objects) this.patches.push(object);
+    const patch = new Inventory([{ name, content }], this.limits);
+    this.limits = patch.limits;
+    this.patchFiles.push(withoutText(file));
+    for (const object of patch.objects) this.patches.push(object);
+  }
+
+  /** It quotes no line, because that would mean searching the whole file for secrets. */
+  private reportTooLarge(file: SourceText, { message }: LimitError): void {
+    this.report(withoutText(file), 0, { start: 0, end: 0 }, EXISTING.tooLarge, {
+      message: `with this file, ${message}`,
+    });
   }
 
   private attempt(file: SourceText, document: Span, action: () => unknown): void {
@@ -138,7 +166,9 @@ export class Inventory {
     if (node.type !== 'map' || !isPlain(value) || missing.length > 0) {
       // Files of other tools, such as Helm's Chart.yaml, also have an apiVersion.
       const hasBody = ['spec', 'data', 'stringData', 'rules', 'Kind'].some((key) => fieldAt(value, key) !== undefined);
-      if (missing.length > 1 || !hasBody) {
+      // Teleport's resources have `kind: role` and a `version`. A Kubernetes kind starts with a capital letter.
+      const isOfOtherApi = /^[a-z]/.test(stringAt(value, 'kind') ?? '') && fieldAt(value, 'version') !== undefined;
+      if (missing.length > 1 || !hasBody || isOfOtherApi) {
         this.others.set(file, 'unknown');
         return;
       }
@@ -199,8 +229,8 @@ export class Inventory {
     if (inner !== undefined) this.read(inner);
   }
 
-  /** Fields that are null are left out, as cdk8s does. */
-  private valueOf(file: SourceText, offset: number, node: SourceNode, depth: number): unknown {
+  /** Fields that are null are left out, except in the body of a custom resource. */
+  private valueOf(file: SourceText, offset: number, node: SourceNode, depth: number, isInBody = false): unknown {
     if (node.type === 'scalar') {
       if (node.isInteger && !Number.isSafeInteger(node.value)) {
         const details = {
@@ -212,7 +242,7 @@ export class Inventory {
       return node.value;
     }
     if (depth > DEEPEST) throwYamlError(`the document is more than ${DEEPEST} levels deep`, node.start);
-    if (node.type === 'list') return node.items.map((item) => this.valueOf(file, offset, item, depth + 1));
+    if (node.type === 'list') return node.items.map((item) => this.valueOf(file, offset, item, depth + 1, isInBody));
     for (const { key, keySpan } of node.isMerged === true ? [] : node.repeated) {
       // The value that is replaced may be a secret on the same line.
       file.hide({
@@ -224,11 +254,13 @@ export class Inventory {
       });
     }
     const fields: Record<string, unknown> = {};
+    const hasBody = !isInBody && depth <= DEEPEST_OBJECT && isCustomResource(node);
     for (const { key, keySpan, value } of node.entries) {
+      const keepsNull = isInBody || (hasBody && key !== 'metadata' && key !== 'status');
       if (key === '__proto__')
         throwYamlError('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
       if (key === LAST_APPLIED) file.hide({ start: offset + value.start, end: offset + value.end });
-      for (const label of value.type === 'map' && LABELS.has(key) ? value.entries : []) {
+      for (const label of value.type === 'map' && LABELS.has(key) && !keepsNull ? value.entries : []) {
         if (label.value.type !== 'scalar' || label.value.value !== null) continue;
         const details = {
           message: `${show(label.key)} has no value, and a program leaves it out`,
@@ -236,8 +268,8 @@ export class Inventory {
         };
         this.report(file, offset, label.keySpan, EXISTING.lostText, details);
       }
-      const inner = this.valueOf(file, offset, value, depth + 1);
-      if (inner !== null) fields[key] = inner;
+      const inner = this.valueOf(file, offset, value, depth + 1, keepsNull);
+      if (inner !== null || isInBody) fields[key] = inner;
     }
     return fields;
   }
@@ -251,6 +283,21 @@ export class Inventory {
   ): void {
     this.problems.push({ file, type, details, span: { start: start + offset, end: end + offset } });
   }
+}
+
+/** A file of which only the name is needed. */
+function withoutText({ input, outer }: SourceText): SourceText {
+  return new SourceText({ ...input, content: '' }, outer);
+}
+
+/**
+ * Whether a map is an object of an API group that neither Kubernetes nor Deckhouse defines. Only there can null differ
+ * from a missing field: in the values of a Helm release, it removes a default.
+ */
+function isCustomResource({ entries }: MapNode): boolean {
+  const node = entries.findLast(({ key }) => key === 'apiVersion')?.value;
+  const group = node?.type === 'scalar' ? groupOf({ apiVersion: node.value }) : '';
+  return group.includes('.') && !/(?:^|\.)(?:k8s|deckhouse)\.io$/.test(group);
 }
 
 /** The file under a key of a Secret or a ConfigMap; undefined when it has none. */
@@ -272,10 +319,10 @@ export function formatOf({ name, text, input }: SourceText): FileFormat | undefi
   if (/^\s*\{/.test(text) && /"ignition"\s*:\s*\{/.test(text) && !text.includes('"apiVersion"')) return 'ignition';
   if (/\.(?:ya?ml|json)$/i.test(name))
     return input.isFound === true && !/\bapiVersion\b/.test(text) ? 'unknown' : undefined;
-  const isKeepalived = /^[ \t]*(?:vrrp_instance|global_defs)\b/m.test(text);
+  const isKeepalived = /^[ \t\ufeff]*(?:vrrp_instance|global_defs)\b/m.test(text);
   const isHaproxy =
     /^[ \t]*(?:frontend|backend|listen)[ \t]+[\w.:-]+(?:\s|$)/m.test(text) &&
-    /^[ \t]*(?:bind|server)[ \t]+[^\s{]/m.test(text) &&
+    /^[ \t\u00a0]*(?:bind|server)[ \t]+[^\s{]/m.test(text) &&
     !/;$/m.test(text);
   if (text.startsWith('#!') || name.endsWith('.md')) return 'unknown';
   if (!isKeepalived && !isHaproxy) return /\bapiVersion\b/.test(text) ? undefined : 'unknown';

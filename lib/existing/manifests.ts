@@ -1,4 +1,4 @@
-import { ApiObject, Chart } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
@@ -24,7 +24,7 @@ import { withoutAcknowledged } from '../deckhouse/unknown-fields';
 import { validateObject } from './check/deckhouse';
 import { EXISTING } from './codes';
 import { describingRelease } from './deckhouse-object';
-import { findObject } from './find-object';
+import { findObject, jsonPointer } from './find-object';
 import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
@@ -61,6 +61,8 @@ const CLASSES: Readonly<Record<string, PlatformClass>> = { ...accessAndTraffic, 
 /**
  * Existing manifests as constructs. An object becomes an instance of its checked layer 1 class if there is one, and an
  * `ApiObject` otherwise. Its id is made of its group, kind, namespace and name, so it does not change when files move.
+ *
+ * A field that is null counts as absent, except in custom resources other than Deckhouse's, which keep it.
  *
  * `<secret:env:NAME>` in a string stands for an environment variable. Secrets, including those in plain text, need
  * `ClusterApp`.
@@ -180,10 +182,22 @@ export class Manifests extends Construct {
       release === undefined
         ? new ApiObject(this, id, props)
         : new CLASSES[source.kind]!(this, id, { ...props, release } as never);
+    // cdk8s drops null before it applies patches.
+    for (const pointer of nullPointers(source.value)) made.addJsonPatch(JsonPatch.add(pointer, null));
     report(made, plainSecretWarnings(source));
     if (wasAlwaysSecret(source)) markNeverOrdinary(made);
     return made;
   }
+}
+
+/** The JSON pointers of the fields that are null. */
+function nullPointers(value: unknown, at = ''): readonly string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, inner]) => {
+    if (typeof inner !== 'object') return [];
+    const pointer = at + jsonPointer([key]);
+    return inner === null && !Array.isArray(value) ? pointer : nullPointers(inner, pointer);
+  });
 }
 
 /** Throws the problems that are errors, and leaves the warnings to the synth. */

@@ -168,6 +168,16 @@ describe('names that match no request', () => {
       'KV4215 rules[0].users[0]: no user or group is named "system:node"',
     ],
     [
+      'the short name of a service account',
+      metadata({ users: ['deckhouse'], userGroups: ['system:serviceaccounts'] }),
+      'KV4218 rules[0].users[0]: "deckhouse" is in none of the userGroups of this rule',
+    ],
+    [
+      'a service account of another namespace',
+      metadata({ users: ['system:serviceaccount:a:ci'], userGroups: ['system:serviceaccounts:b', 'system:nodes'] }),
+      'KV4218 rules[0].users[0]',
+    ],
+    [
       'a user as a group',
       metadata({ userGroups: ['system:serviceaccount:kube-system:cache'] }),
       'KV4215 rules[0].userGroups[0]: "system:serviceaccount:kube-system:cache" is a user, but is listed in userGroups',
@@ -176,6 +186,15 @@ describe('names that match no request', () => {
     const found = lints([rule]);
     expect(found[0]).toContain(message);
     expect(found.slice(1)).toEqual([expect.stringMatching(/^KV4212 rules\[0\]: no request has any of the /)]);
+  });
+
+  it.each([
+    ['system:serviceaccount:a:ci', ['system:serviceaccounts']],
+    ['system:serviceaccount:a:ci', ['system:serviceaccounts:b', 'system:serviceaccounts:a']],
+    ['system:node:worker-0', ['system:nodes']],
+    ['ann', ['system:serviceaccounts', 'ops']],
+  ])('do not include %s, who can be in %j', (user, userGroups) => {
+    expect(lints([metadata({ users: [user], userGroups })])).toEqual([]);
   });
 
   it('do not disable a rule that also has a matching name', () => {

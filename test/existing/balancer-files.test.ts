@@ -69,7 +69,7 @@ describe('check', () => {
     ['masters', 443, ['KV6007', 'KV6011']],
     ['web', 16443, ['KV6007', 'KV6011']],
   ])('gives API server advice for the backend %s on port %d: %j', (name, port, expected) => {
-    expect(codes(lines(`${HAPROXY}backend ${name}; timeout server 5s; server a 10.7.0.20:${port} check`))).toEqual(
+    expect(codes(lines(`${HAPROXY}backend ${name}; timeout server 5s; server a 10.7.0.20:${port} check\n`))).toEqual(
       expected,
     );
   });

@@ -21,6 +21,7 @@ import {
   systemSecret,
   withPassword,
 } from './samples';
+import { SAVED_FORMS } from './saved-forms';
 
 const folder = freshFolder();
 const check = (files: Files, ...args: readonly string[]) => kvorum('check', put(folder(), files), ...args);
@@ -386,4 +387,20 @@ describe('repeated findings', () => {
     const broken = many(5, (name) => d8('v1', 'NodeGroup', name, { nodeType: 'Bare' }));
     expect(check(broken).err.match(/error KV/g)).toHaveLength(5);
   });
+});
+
+it.each(SAVED_FORMS)('reports a balancer configuration that its program cannot read: %s', (_name, save, rejectedBy) => {
+  const { out } = check({ 'haproxy.cfg': save(HAPROXY), 'keepalived.conf': save(KEEPALIVED) }, '--json');
+  const errors = JSON.parse(out).filter(({ level }: any) => level === 'error');
+  expect([...new Set(errors.map(({ code, message }: any) => `${code} ${message.split(' ')[0]}`))]).toEqual(
+    rejectedBy.map((program) => `KV6053 ${program}`),
+  );
+});
+
+it.each([
+  ['kind: role\nversion: v7\nmetadata: { name: ops }\nspec: {}\n', []],
+  ['kind: Role\nversion: v1\nmetadata: { name: ops }\nspec: {}\n', ['error KV9003 1:1']],
+  ['kind: role\nmetadata: { name: ops }\nspec: {}\n', ['error KV9003 1:1']],
+])('tells a resource of Teleport from an object without an apiVersion: %j', (text, expected) => {
+  expect(places({ 'group.yaml': GROUP, 'role.yaml': text })).toEqual(expected);
 });

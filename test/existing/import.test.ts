@@ -83,7 +83,15 @@ it.each([
   [true, { 'a.yaml': stream({ ...d8('v1', 'Widget', 'a', { size: null }), status: { ready: true } }) }],
   [false, { 'a.cfg': HAPROXY }],
 ])('says what the comparison of objects ignores: %s', (isSaid, files) => {
-  expect(imported(files).project['import-report.txt']!.includes('without null fields, status')).toBe(isSaid);
+  expect(imported(files).project['import-report.txt']!.includes('compared without status')).toBe(isSaid);
+});
+
+it('copies the null values of a custom resource, and the line feed that kubectl adds', () => {
+  const release =
+    'apiVersion: example.org/v1\nkind: Release\nmetadata: { name: a }\nspec:\n  limits: null\n  job: |\n    run';
+  const { subjects, project } = imported({ 'a.yaml': release });
+  expect(subjects('equal')).toEqual(['a']);
+  expect(Object.values(project)).toContainEqual(expect.stringContaining('  limits: null\n  job: |\n    run\n'));
 });
 
 it('says how to get a whole cluster from balancer files alone', () => {

@@ -189,3 +189,56 @@ describe('a proxy with a password', () => {
     expect(JSON.stringify(project)).not.toMatch(/made-up|POD_KUBE_SCHEDULER/);
   });
 });
+
+describe('what Kubernetes has removed or deprecated', () => {
+  const codesIn = (kubernetes: string, document: object): readonly string[] => {
+    const path = put(join(folder(), 'old'), { 'a.yaml': stream(document) });
+    const found = JSON.parse(kvorum('check', '--json', '--kubernetes', kubernetes, path).out);
+    return found.map(({ level, code }: any) => `${level} ${code}`);
+  };
+  const v1beta3 = { ...CLUSTER, apiVersion: 'kubeadm.k8s.io/v1beta3' };
+  const proxy = (fields: object) => ({
+    apiVersion: 'kubeproxy.config.k8s.io/v1alpha1',
+    kind: 'KubeProxyConfiguration',
+    ...fields,
+  });
+  const kubelet = (featureGates: object) => ({
+    apiVersion: 'kubelet.config.k8s.io/v1beta1',
+    kind: 'KubeletConfiguration',
+    featureGates,
+  });
+  const withGates = (value: string) => ({ ...CLUSTER, scheduler: { extraArgs: [{ name: 'feature-gates', value }] } });
+  const pod = (spec: object, container: object = {}) => ({
+    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'kube-scheduler', namespace: 'kube-system' } },
+    spec: { hostNetwork: true, containers: [{ command: ['kube-scheduler'], ...container }], ...spec },
+  });
+  const secretVolume = { volumes: [{ name: 'a', secret: { secretName: 'a' } }] };
+  const variable = (valueFrom: object) => ({ env: [{ name: 'A', valueFrom }] });
+
+  it.each<[string, object, string[]]>([
+    ['1.36', v1beta3, []],
+    ['1.37', v1beta3, ['error KV6634']],
+    ['1.39', v1beta3, ['error KV6634']],
+    ['1.37', CLUSTER, []],
+    ['1.34', proxy({ mode: 'ipvs', ipvs: { strictARP: true } }), ['warning KV6953']],
+    ['1.34', proxy({ mode: '', clientConnection: { kubeconfig: '/a' }, portRange: '' }), []],
+    ['1.34', proxy({ mode: 'nftables', clusterCidr: '10.244.0.0/16' }), ['warning KV6950']],
+    ['1.34', proxy({ mode: 'nft' }), ['error KV1204']],
+    ['1.36', kubelet({ SidecarContainers: true }), []],
+    ['1.37', kubelet({ SidecarContainers: true }), ['error KV6681']],
+    ['1.37', withGates('A=true, DynamicResourceAllocation=true'), []],
+    ['1.38', withGates('A=true, DynamicResourceAllocation=true'), ['error KV6681']],
+    ['1.34', pod({}, { args: ['--feature-gates=kube:AppArmor=true'] }), ['error KV6681']],
+    ['1.36', pod(secretVolume), ['warning KV6952']],
+    ['1.37', pod(secretVolume), ['error KV6952']],
+    ['1.37', pod({ ...secretVolume, hostNetwork: false }), []],
+    ['1.37', pod({}, variable({ configMapKeyRef: { name: 'a', key: 'b' } })), ['error KV6952']],
+    [
+      '1.37',
+      pod({ volumes: [{ name: 'a', hostPath: { path: '/a' } }] }, variable({ fieldRef: { fieldPath: 'a' } })),
+      [],
+    ],
+  ])('in %s: %j', (kubernetes, document, expected) => {
+    expect(codesIn(kubernetes, document)).toEqual(expected);
+  });
+});

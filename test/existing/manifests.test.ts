@@ -108,3 +108,25 @@ it.each([
   const { warnings } = JSON.parse(files.find(({ kind }) => kind === 'report')!.text);
   expect(warnings.map(({ code }: any) => code)).toEqual(codes);
 });
+
+it('ends a block at the end of a file with a line feed, as kubectl does', () => {
+  Manifests.fromYaml(chart, 'all', 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata:\n  a: |\n    one');
+  expect(loadAll(app.synthYaml())).toMatchObject([{ data: { a: 'one\n' } }]);
+});
+
+it('keeps null only in the body of a custom resource', () => {
+  const object = (apiVersion: string, spec: object, more = {}) => ({
+    apiVersion,
+    kind: 'A',
+    metadata: { name: 'a', ...more },
+    spec,
+  });
+  const values = { limits: null, nodeSelector: { 'kubernetes.io/os': null }, hosts: [{ tls: null }] };
+  const items = [
+    object('helm.toolkit.fluxcd.io/v2', { values }, { annotations: null }),
+    object('apps/v1', { a: null }),
+  ];
+  Manifests.fromYaml(chart, 'all', stream({ apiVersion: 'v1', kind: 'List', items }));
+  expect(findingsOf(app)).toEqual([]);
+  expect(loadAll(app.synthYaml())).toEqual([object('helm.toolkit.fluxcd.io/v2', { values }), object('apps/v1', {})]);
+});

@@ -11,7 +11,7 @@ export const HAPROXY_RELEASES = ['haproxy', 'haproxy-newest'] as const;
 /** What a haproxy says against a configuration; nothing when it takes it without a warning. */
 export async function haproxyFaults(
   folder: string,
-  text: string,
+  text: string | Uint8Array,
   release: (typeof HAPROXY_RELEASES)[number] = 'haproxy',
 ): Promise<string> {
   const file = join(folder, 'haproxy.cfg');
@@ -33,7 +33,11 @@ for interface; do ip link add name "$interface" type bridge; done
  * What keepalived says against a configuration; nothing when it takes it. Its exit code does not tell: 2.2.7 ends itself by a
  * signal when a script has a user, and passes faults with 0.
  */
-export async function keepalivedFaults(folder: string, text: string, interfaces: readonly string[]): Promise<string> {
+export async function keepalivedFaults(
+  folder: string,
+  text: string | Uint8Array,
+  interfaces: readonly string[],
+): Promise<string> {
   writeFileSync(join(folder, 'keepalived.conf'), text);
   const outcome = await inNamespaces(IN_NAMESPACES, [folder, judge('keepalived'), ...interfaces]);
   const lines = `${outcome.stdout}${outcome.stderr}`.split('\n');

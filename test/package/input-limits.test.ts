@@ -50,6 +50,17 @@ it.each([
   expect(kvorum(content(), 'check')).toMatchObject({ status: 0, stderr: expect.stringContaining('0 errors') });
 });
 
+it.each([
+  ['values', () => `${HEAD}spec:\n${'- { a: 1 }\n'.repeat(300_000)}`],
+  ['text', () => `${HEAD}spec: я${'x'.repeat(30 * MIB)}\n`],
+  ['aliases', () => aliases(200_000, 40)],
+])('counts the %s of all files together', (_, content) => {
+  for (const part of [1, 2, 3, 4, 5, 6, 7]) writeFileSync(join(folder(), `large${part}.yaml`), content());
+  const { status, stderr } = kvorum(content(), 'check', '--verbose');
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/^large2\.yaml:1:1: error KV9011/m)]);
+  expect(stderr).not.toMatch(/^large1?\.yaml:1:1: error/m);
+});
+
 it('lists a file of another tool that is too long', () => {
   const { status, stderr } = kvorum(`[${'1,'.repeat(17 * MIB)}1]`, 'check');
   expect([status, stderr]).toEqual([0, expect.stringContaining('large files of other tools: large.yaml')]);

@@ -47,3 +47,35 @@ export const OTHER_LIST = ruleLint(
     }
   },
 );
+
+export const NOT_IN_GROUPS = ruleLint(
+  {
+    code: 'KV4218',
+    level: 'warning',
+    title: 'a user is in none of the groups of its rule',
+    explanation:
+      'A request must match both users and userGroups. The members of system:serviceaccounts are named ' +
+      'system:serviceaccount:NAMESPACE:NAME, and those of system:nodes system:node:NAME.',
+    fix: 'write the full name, or give the users and the groups separate rules',
+    source: 'Kubernetes documentation on authentication',
+  },
+  ({ users = [], userGroups = [] }, report) => {
+    const prefixes = userGroups.map(memberPrefix);
+    if (prefixes.length === 0) return;
+    users.forEach((name, i) => {
+      if (prefixes.some((prefix) => name.startsWith(prefix))) return;
+      report(['users', i], {
+        message: `${show(name)} is in none of the userGroups of this rule`,
+        given: show(name),
+        allowed: `a name that starts with ${prefixes.join(' or ')}`,
+      });
+    });
+  },
+);
+
+/** How the names of a group's members start. Empty if they can have any name. */
+function memberPrefix(group: string): string {
+  if (group === 'system:nodes') return 'system:node:';
+  const namespace = /^system:serviceaccounts(:[^:]+)?$/.exec(group);
+  return namespace === null ? '' : `system:serviceaccount${namespace[1] ?? ''}:`;
+}

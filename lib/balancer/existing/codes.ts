@@ -37,6 +37,15 @@ export const BALANCER_FILE = {
     fix: 'correct it in a change of its own, after the program has taken over the file',
     source: 'kvorum',
   }),
+  badForm: defineFinding('balancer', {
+    code: 'KV6053',
+    level: 'error',
+    title: 'haproxy or keepalived cannot read the form in which its configuration is saved',
+    explanation:
+      'Neither reads UTF-16, a byte order mark, non-breaking spaces, or lines that end with a carriage return alone. haproxy also needs a final line feed.',
+    fix: 'save the file as UTF-8 without a byte order mark, and end each line with a line feed',
+    source: 'haproxy -c; keepalived -t',
+  }),
   invalidAddress: defineFinding('balancer', {
     code: 'KV6117',
     level: 'error',

@@ -1,4 +1,5 @@
 import type { ConfigNotes } from '../../balancer/existing/config-notes';
+import { validateFileForm } from '../../balancer/existing/file-form';
 import type { Proxy } from '../../balancer/existing/haproxy-proxies';
 import { readProxies, splitSections } from '../../balancer/existing/haproxy-proxies';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
@@ -40,6 +41,13 @@ export function balancerVerdict(inventory: Inventory): {
   const all = [...haproxy, ...keepalived];
   return {
     problems: [
+      ...(['haproxy', 'keepalived'] as const).flatMap((program) =>
+        inventory
+          .filesOf(program)
+          .flatMap((file) =>
+            validateFileForm(program, Buffer.from(file.input.content), file.text).map((one) => ({ ...one, file })),
+          ),
+      ),
       ...all.flatMap(({ file, notes }) => [
         ...notes.problems.map((one) => ({ ...one, file })),
         ...validatePassword(file),

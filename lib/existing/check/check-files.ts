@@ -175,7 +175,7 @@ function checkAuditPolicies({ inventory, deckhouse, kubernetes }: CheckInput): C
 function checkKubeadm({ inventory: { objects }, kubernetes: { version } }: CheckInput): CheckResult {
   const documents = objects.filter(
     ({ group, kind, value }) =>
-      (['kubeadm.k8s.io', 'kubelet.config.k8s.io'].includes(group) || kind === 'Pod') &&
+      (['kubeadm.k8s.io', 'kubelet.config.k8s.io', 'kubeproxy.config.k8s.io'].includes(group) || kind === 'Pod') &&
       kubeadm().isKnownDocument(value),
   );
   const serverFiles = objects.filter(({ group }) => group === 'apiserver.config.k8s.io');

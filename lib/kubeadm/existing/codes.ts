@@ -38,4 +38,21 @@ export const KUBEADM_FILE = {
     fix: 'add the file or its folder to extraVolumes',
     source: "kubeadm's static Pods",
   }),
+  apiReference: defineFinding('kubeadm', {
+    code: 'KV6952',
+    level: 'error',
+    title: 'a static Pod refers to an object of the API',
+    explanation:
+      'From 1.34 on, the kubelet does not start such a Pod, unless the gate PreventStaticPodAPIReferences is off. 1.37 has removed that gate. For earlier versions this is a warning.',
+    fix: 'put the value into a file on the host, and mount it with hostPath',
+    source: 'the changelog of Kubernetes 1.37',
+  }),
+  ipvs: defineFinding('kubeadm', {
+    code: 'KV6953',
+    level: 'warning',
+    title: 'kube-proxy uses the deprecated mode ipvs',
+    explanation: 'The mode is deprecated since Kubernetes 1.35, and is planned to be off by default in 1.40.',
+    fix: 'set mode to nftables, or to iptables on kernels before 5.13',
+    source: 'the changelogs of Kubernetes 1.35 and 1.37',
+  }),
 };

@@ -3,10 +3,22 @@ import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
 import type { AnyField, AnySchema, ObjectSchema } from '../../core/schema/schema';
-import { flag, integer, jsonObject, list, map, object, optional, required, text } from '../../core/schema/schema';
+import {
+  flag,
+  integer,
+  jsonObject,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  text,
+} from '../../core/schema/schema';
 import { GO_DURATION_FORM } from '../../core/values/duration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
+import { KUBE_PROXY_FIELDS } from '../facts/kube-proxy-fields';
 import { KUBELET_FIELDS } from '../facts/kubelet-fields';
 import { EXISTING_FIELDS } from './props';
 
@@ -94,10 +106,19 @@ const TIMEOUTS = [
   ...['tlsBootstrap', 'discovery', 'upgradeManifests'],
 ];
 
+/** A whole KubeProxyConfiguration. `kubeProxy` of a new cluster has only a part of it. */
+const KUBE_PROXY = nested({
+  ...KUBE_PROXY_FIELDS.fields,
+  ...unchecked('apiVersion', 'kind', 'hostnameOverride', 'portRange', 'ipvs', 'winkernel', 'windowsRunAsService'),
+  clientConnection: extended(KUBE_PROXY_FIELDS.fields.clientConnection!, unchecked('kubeconfig')),
+  mode: optional(oneOf(['iptables', 'nftables', 'ipvs', 'kernelspace'])),
+}).shape;
+
 /** The schema of a kubeadm document; undefined for other kinds, and for versions before v1beta3. */
 export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefined {
   if (kind === 'KubeletConfiguration')
     return nested({ ...KUBELET_FIELDS.fields, ...unchecked('apiVersion', 'kind') }).shape;
+  if (kind === 'KubeProxyConfiguration') return KUBE_PROXY;
   const isCurrent = apiVersion === KUBEADM_API;
   if (!isCurrent && apiVersion !== 'kubeadm.k8s.io/v1beta3') return undefined;
   const extraArgs = isCurrent

@@ -27,6 +27,7 @@ import { CLUSTER } from '../facts/codes/cluster';
 import { applyObjectsStep } from '../installer/apply-step';
 import { layoutOf } from '../props/cluster-layout';
 import { API_SERVER_PORT } from '../props/cluster-plan';
+import { validateGatesFlag } from '../validation/removed-gates';
 import { validateBackup, validateGate } from '../validation/validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, existingConfiguration } from './configuration';
@@ -143,6 +144,9 @@ function collectProblems(plan: ExistingPlan): readonly Diagnostic[] {
       Object.fromEntries(flags),
       props.kubernetesVersion,
       (name) => `distribution.${name}.extraArgs`,
+    ),
+    ...flags.flatMap(([name, given]) =>
+      validateGatesFlag(given, `distribution.${name}.extraArgs`, props.kubernetesVersion.minor),
     ),
     ...validateGate(props),
     ...validateEtcdFlag(Object.fromEntries(ofEtcd), 'distribution.localEtcd.extraArgs'),

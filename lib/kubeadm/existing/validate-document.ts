@@ -3,10 +3,10 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
 import { CERTIFICATES } from '../../runbooks/certificates-folder';
-import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { KUBEADM_API, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { findFlagsUnknownTo, findUnknownEtcdFlags, validateEtcdFlag } from '../configuration/etcd-flags';
 import { validateSharedFlag } from '../configuration/host-flags';
 import { findKubeletConflicts } from '../configuration/kubelet-settings';
@@ -14,11 +14,14 @@ import { validateLateFormat } from '../configuration/late-formats';
 import { validateMissingFlag } from '../configuration/missing-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { CLUSTER } from '../facts/codes/cluster';
+import { FIRST_WITHOUT_V1BETA3 } from '../facts/kubeadm-api';
 import { KUBERNETES } from '../facts/kubernetes-facts';
 import { KubernetesVersion } from '../facts/kubernetes-version';
 import type { KubeadmExtraArgs } from '../props/kubeadm-props';
+import { validateGatesField, validateGatesFlag } from '../validation/removed-gates';
 import { validateSubnetSize } from '../validation/subnet-sizes';
 import { validateGate } from '../validation/validate-cluster';
+import { findApiReferences } from './api-references';
 import { KUBEADM_FILE } from './codes';
 import type { WrittenFlag } from './documents';
 import {
@@ -50,7 +53,47 @@ export function knownVersion(version: string): KubernetesVersion | undefined {
 
 /** Validates a document for which `isKnownDocument` is true. */
 export function validateDocument(document: Fields, kubernetes: string): readonly Diagnostic[] {
-  const version = knownVersion(kubernetes);
+  return [...validateContent(document, knownVersion(kubernetes)), ...findOutdated(document, minorOf(kubernetes))];
+}
+
+function minorOf(kubernetes: string): number {
+  return Number(kubernetes.split('.')[1]);
+}
+
+/** Reports what Kubernetes has removed or deprecated. That also holds for versions that are newer than the library. */
+function findOutdated(document: Fields, minor: number): readonly Diagnostic[] {
+  const ofFlags = (flags: readonly WrittenFlag[]): readonly Diagnostic[] =>
+    flags.flatMap(({ name, value, property }) =>
+      validateGatesFlag({ [name]: value }, '', minor).map((found) => withProperty(property, found)),
+    );
+  if (document.kind === 'Pod') {
+    // The same binaries also run in ordinary Pods, such as a second scheduler or an application's etcd.
+    const isStatic = fieldAt(document, 'spec', 'hostNetwork') === true;
+    return [...ofFlags(componentOfPod(document)?.flags ?? []), ...(isStatic ? findApiReferences(document, minor) : [])];
+  }
+  if (!String(document.apiVersion).startsWith('kubeadm.k8s.io/')) {
+    const ofMode = document.mode === 'ipvs' ? [problem(KUBEADM_FILE.ipvs, 'mode', 'the mode ipvs is deprecated')] : [];
+    return [...validateGatesField(document, '', minor), ...ofMode];
+  }
+  const lists = [
+    ...Object.values(COMPONENT_OF).map((name) => `${name}.extraArgs`),
+    'nodeRegistration.kubeletExtraArgs',
+  ];
+  return [...validateApiVersion(document, minor), ...lists.flatMap((at) => ofFlags(flagsAt(document, at)))];
+}
+
+function validateApiVersion({ apiVersion }: Fields, minor: number): readonly Diagnostic[] {
+  if (apiVersion === KUBEADM_API || minor < FIRST_WITHOUT_V1BETA3) return [];
+  return [
+    problem(KUBEADM_FILE.rejected, 'apiVersion', `kubeadm 1.${minor} no longer reads this API version`, {
+      given: String(apiVersion),
+      allowed: KUBEADM_API,
+      fix: 'convert the file with kubeadm 1.35: `kubeadm config migrate --old-config FILE`',
+    }),
+  ];
+}
+
+function validateContent(document: Fields, version: KubernetesVersion | undefined): readonly Diagnostic[] {
   if (programOfPod(document) === 'etcd') {
     const image = stringAt(itemsAt(document, 'spec', 'containers')[0], 'image') ?? '';
     return validateEtcd(flagsOfPod(document), /:([^:/@]+)(?:@|$)/.exec(image)?.[1] ?? 'latest', version);
@@ -64,6 +107,7 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
     // To kubeadm, an empty string means unset.
     .filter(({ details }) => details.given !== '""')
     .map((found) => (found.type === CORE.unknownField ? { ...found, type: KUBEADM_FILE.ignoredField } : found));
+  if (document.kind === 'KubeProxyConfiguration') return ofFields;
   if (document.kind === 'KubeletConfiguration') {
     // Flags of the kubelet, which are not in this document, may resolve a conflict.
     const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
@@ -111,7 +155,7 @@ const FLAG_OF_KIND: ReadonlyMap<unknown, string> = new Map([
 
 /** Validates a file that the API server reads. Only its version is checked. */
 export function validateServerFile({ kind, apiVersion }: Fields, kubernetes: string): readonly Diagnostic[] {
-  return validateLateFormat(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', Number(kubernetes.split('.')[1]));
+  return validateLateFormat(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', minorOf(kubernetes));
 }
 
 function withProperty(property: string, { type, details }: Diagnostic): Diagnostic {

@@ -1,6 +1,9 @@
 /** The first Kubernetes minor version whose kubeadm supports v1beta4. */
 const FIRST_WITH_V1BETA4 = 31;
 
+/** The first one whose kubeadm no longer reads v1beta3. */
+export const FIRST_WITHOUT_V1BETA3 = 37;
+
 /** A cluster, as far as its version matters. */
 export interface ClusterVersion {
   readonly kubernetes: string;

@@ -30,6 +30,12 @@ export const OLDEST_EXTERNAL_ETCD = '3.5.24';
 /** The first release in which a v1 configuration can limit anonymous requests to certain paths. */
 export const LIMITED_ANONYMOUS = 34;
 
+/** The first release whose kubelet does not work with containerd 1.x. */
+export const NEEDS_CONTAINERD_2 = 38;
+
+/** The oldest release in which a new cluster gets no warning. All earlier ones have reached their end of life. */
+export const OLDEST_FOR_NEW_CLUSTERS = 34;
+
 type GateState = 'on' | 'off' | 'locked';
 
 function gates(states: Readonly<Record<string, GateState>>): readonly KubeadmFeatureGate[] {

@@ -11,6 +11,9 @@ import { findUnmountedFiles } from '../configuration/api-server-files';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { CLUSTER } from '../facts/codes/cluster';
+import { SOFTWARE } from '../facts/codes/software';
+import { OLDEST_FOR_NEW_CLUSTERS } from '../facts/kubernetes-facts';
+import type { KubernetesVersion } from '../facts/kubernetes-version';
 import { appArmorAdvice, btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from '../hosts/host-software';
 import { kubeletNeeds } from '../hosts/kubelet-parts';
 import type { ClusterPlan } from '../props/cluster-plan';
@@ -21,7 +24,7 @@ import { proxyAdvice } from './proxy-routes';
 import { serviceProxyAdvice } from './service-proxy';
 import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
 import { findPossiblyNewNames } from './validate-cluster';
-import { containerdFileAdvice } from './validate-containerd';
+import { containerdFileAdvice, oldContainerdAdvice } from './validate-containerd';
 import { findRejectedJobs, hardeningAdvice } from './validate-hardening';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
@@ -50,7 +53,9 @@ export function reportCluster(
     ...proxyAdvice(plan),
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
+    ...oldContainerdAdvice(plan),
     ...versionAdvice(plan.props),
+    ...(isDeployed ? [] : endOfLifeAdvice(plan.props.kubernetesVersion)),
     ...hardeningAdvice(plan),
     ...findPossiblyNewNames(plan),
     ...findUnmountedFiles(plan.props, apiServer),
@@ -67,6 +72,12 @@ export function reportCluster(
   Findings.of(chart).addCheck(() => findRejectedJobs(chart, plan));
   Findings.of(chart).addCheck(() => checkNetworkSecrets(chart, plan));
   claimSecrets(chart, plan.props.secrets.source);
+}
+
+function endOfLifeAdvice({ minor, version }: KubernetesVersion): readonly Diagnostic[] {
+  if (minor >= OLDEST_FOR_NEW_CLUSTERS) return [];
+  const message = `Kubernetes 1.${minor} gets no more security fixes`;
+  return [problem(SOFTWARE.endOfLife, 'distribution.kubernetesVersion', message, { given: version })];
 }
 
 /** Runs at synth, because parts can be added to the machines until then. */

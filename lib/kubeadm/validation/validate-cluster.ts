@@ -25,6 +25,7 @@ import { validateGroups } from '../props/host-groups';
 import { validateInstalledHosts } from '../props/installed-hosts';
 import type { KubeadmProps } from '../props/kubeadm-props';
 import { validateApiServerProxy } from './proxy-routes';
+import { findRemovedGates } from './removed-gates';
 import { validateNodeMask, validateSubnetSize } from './subnet-sizes';
 import { validateAddons } from './validate-addons';
 import { validateContainerd } from './validate-containerd';
@@ -37,6 +38,7 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateSubnet(plan),
     ...validateFlag(props.extraArgs ?? {}, controlPlane),
     ...(isNewerThanKnown(props) ? [] : findUnknownNames(plan)),
+    ...findRemovedGates(plan),
     ...validateFile(controlPlane),
     ...validateApiServerFile(props, controlPlane.apiServer),
     ...validateSubnetSize(props),

@@ -7,6 +7,8 @@ import type { MachineConfig } from '../../machine/config/machine-config';
 import { renderToml } from '../../machine/entries/toml-text';
 import type { ContainerdSettings } from '../../topology/containerd-settings';
 import { CLUSTER } from '../facts/codes/cluster';
+import { SOFTWARE } from '../facts/codes/software';
+import { NEEDS_CONTAINERD_2 } from '../facts/kubernetes-facts';
 import type { ClusterPlan } from '../props/cluster-plan';
 import { hostsWithDistinct, optionPath } from '../props/host-groups';
 import {
@@ -37,6 +39,24 @@ export function validateContainerd({ props, hosts, input }: ClusterPlan): readon
     const more = { given: 'CRI-O', allowed: 'containerd', fix };
     return [problem(CLUSTER.containerdSettings, at, 'the container runtime is not containerd', more)];
   });
+}
+
+/** The systems whose package is containerd 1.x. Ubuntu updates its package to new major versions. */
+const WITH_CONTAINERD_1 = ['Debian 12', 'Debian 13'];
+
+/** Reports hosts whose containerd is too old for the kubelet. */
+export function oldContainerdAdvice({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
+  const { runtime, kubernetesVersion } = props;
+  if (!kubernetesVersion.isAtLeast(NEEDS_CONTAINERD_2)) return [];
+  const old = hosts.filter(({ machine }) =>
+    runtime._source.type === 'package'
+      ? WITH_CONTAINERD_1.includes(String(machine?.os))
+      : runtime._containerdVersion(machine?.os)?.startsWith('1.'),
+  );
+  if (old.length === 0) return [];
+  const message = `the kubelet of Kubernetes 1.${kubernetesVersion.minor} does not work with containerd 1.x`;
+  const more = { given: `containerd 1.x on ${old.map(({ name }) => name).join(', ')}`, allowed: 'containerd 2.x' };
+  return [problem(SOFTWARE.oldContainerd, 'distribution.runtime', message, more)];
 }
 
 function validateSettings(settings: ContainerdSettings, at: string): readonly Diagnostic[] {

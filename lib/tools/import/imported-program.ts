@@ -3,6 +3,7 @@ import { qualifiedCode } from '../../core/errors/finding';
 import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { UNREAD_FORMATS } from '../../existing/check/unchecked';
+import { jsonPointer } from '../../existing/find-object';
 import type { SourceObject } from '../../existing/source-object';
 import { CommandError } from '../system/errors';
 import { AS_IMPORTED } from './audit-policy';
@@ -172,7 +173,7 @@ function findUnexplainedDifferences(
 
 function patchOf({ kind, name, namespace }: SourceObject, differences: readonly Difference[]): Expression {
   const patches = differences.map(({ path, read }) => {
-    const pointer = path.map((key) => `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+    const pointer = jsonPointer(path);
     return read === undefined
       ? staticCall('JsonPatch', 'remove', pointer)
       : staticCall('JsonPatch', 'add', pointer, read);

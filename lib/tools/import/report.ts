@@ -48,7 +48,8 @@ export const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
   'left out': 'Left out',
 };
 const NOT_COMPARED =
-  'Objects are written and compared without null fields, status, and metadata that a server sets.\n' +
+  'Objects are written and compared without status, and metadata that a server sets.\n' +
+  'In the kinds of Kubernetes and Deckhouse, a null field counts as absent.\n' +
   'Module settings and the objects of nodes get annotations against pruning.\n';
 const WIDTH = 116;
 

@@ -23,10 +23,11 @@ const OPENS_JSON = /^\s*\{/;
 /**
  * Reads the documents of a file as kubectl does: it first splits at `---` lines, so an error affects only one document.
  * Reading ends with the first document that exceeds a limit; its problem is a `LimitError`.
+ *
+ * @param limits The counts of the files that were read before it, and are still in memory.
  */
-export function readDocuments(text: string): readonly StreamDocument[] {
+export function readDocuments(text: string, limits = new ReadLimits()): readonly StreamDocument[] {
   const documents: StreamDocument[] = [];
-  const limits = new ReadLimits();
   let start = 0;
   for (const { 0: line, 1: after = '', index } of text.includes('---') ? text.matchAll(SEPARATOR) : []) {
     readPart(text, { start, end: index }, limits, documents);
@@ -52,13 +53,15 @@ function readPart(text: string, part: Span, limits: ReadLimits, documents: Strea
       start += root.end;
     }
     if (start === end) return;
-    const simple = simpleDocument(text.slice(start, end));
+    // kubectl ends the last line with a line feed, which a block scalar there keeps.
+    const yaml = text.slice(start, end) + (text[end - 1] === '\n' ? '' : '\n');
+    const simple = simpleDocument(yaml);
     if (simple !== undefined) {
       limits.addValues(countValues(simple), 0);
       documents.push({ start, end, root: simple });
       return;
     }
-    const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2', limits });
+    const { root, rest } = parseYaml(yaml, { dialect: 'v2', limits });
     documents.push({ start, end, root: root && compose(root, limits), rest });
   } catch (e) {
     if (!(e instanceof YamlError)) throw e;

@@ -6,13 +6,14 @@ import { KubernetesVersion } from 'kvorum/kubeadm';
 
 import { COMPONENT_FLAGS } from '../../../lib/kubeadm/facts/component-flags';
 import { KUBERNETES, OLDEST_EXTERNAL_ETCD } from '../../../lib/kubeadm/facts/kubernetes-facts';
+import { REMOVED_GATES } from '../../../lib/kubeadm/facts/removed-gates';
 import { inNamespaces } from '../../judges/balancer';
 import type { Section } from '../../judges/kubernetes/component-flags';
 import { acceptedNames, helpByFlag, listedNames } from '../../judges/kubernetes/component-flags';
 import type { Minor } from '../../judges/kubernetes/releases';
 import { binaryName, COMPONENTS, RELEASES } from '../../judges/kubernetes/releases';
 import type { Outcome } from '../../judges/run';
-import { must } from '../../judges/run';
+import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { freshFolder, pathsBelow } from '../../support/folders';
 
@@ -56,6 +57,18 @@ export function describeComponents(minor: Minor): void {
         expect(listedNames(ranges, minor)).toEqual(await acceptedNames(section, ranges, minor));
       },
     );
+
+    it('the kubelet lacks the feature gates that its version has removed, and has those that the next one removes', async () => {
+      const [removed, left] = [REMOVED_GATES[minor]!, REMOVED_GATES[minor + 1]!];
+      const unknown: string[] = [];
+      for (const gate of [...removed, ...left]) {
+        // It sets the gates first, and then stops at the missing file.
+        const args = [`--feature-gates=${gate}=true`, '--config=/no/such/file'];
+        const { stderr } = await run(judge(binaryName('kubelet', minor)), args);
+        if (stderr.includes('unrecognized feature gate')) unknown.push(gate);
+      }
+      expect(unknown).toEqual(removed);
+    });
 
     it("refusesCgroupV1 is the kubelet's default", async () => {
       const help = await helpByFlag('kubelet', minor);

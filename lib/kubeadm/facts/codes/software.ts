@@ -44,4 +44,30 @@ export const SOFTWARE = {
     fix: 'set IP_AUTODETECTION_METHOD to kubernetes-internal-ip; with the operator, set nodeAddressAutodetectionV4.kubernetes to NodeInternalIP',
     source: 'the documentation of Calico: IP autodetection',
   }),
+  oldContainerd: defineFinding('kubeadm', {
+    code: 'KV6680',
+    level: 'error',
+    advice: true,
+    title: 'Kubernetes 1.38 and later need containerd 2',
+    explanation:
+      'Kubernetes has announced that its kubelet stops working with containerd 1.x, which Debian 12 and 13 ship.',
+    fix: 'use ContainerRuntime.containerdRelease() with a 2.x release. If you are upgrading, apply that change first',
+    source: 'kubernetes/kubernetes#135923',
+  }),
+  removedGate: defineFinding('kubeadm', {
+    code: 'KV6681',
+    level: 'error',
+    title: 'a component no longer has this feature gate',
+    explanation: 'The component exits at startup. Kubernetes removes a gate some versions after its feature is stable.',
+    fix: 'remove it. If you are upgrading, apply the removal first',
+    source: 'Kubernetes',
+  }),
+  endOfLife: defineFinding('kubeadm', {
+    code: 'KV6682',
+    level: 'warning',
+    title: 'a new cluster has a Kubernetes version that has reached its end of life',
+    explanation: 'That version gets no more security fixes, and an upgrade takes one minor version at a time.',
+    fix: 'create the cluster with a newer version',
+    source: 'the release schedule of Kubernetes',
+  }),
 } as const;
