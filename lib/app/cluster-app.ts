@@ -132,7 +132,7 @@ export class ClusterApp extends App {
     const { files: rendered, charts, states, errors, findings } = this.synthesize(earlier);
     const files = isEmergency() ? emergencyFiles(rendered) : rendered;
     const kept = this.keptFiles;
-    const secrets = this.#isTesting ? placeholders : resolveSecrets(files);
+    const secrets = this.#isTesting ? placeholders : resolveSecrets(files, this);
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
     const outputs = outputsOf(places, caller, hasStacks);
     // Files can be rendered only if there is no error.
@@ -145,7 +145,7 @@ export class ClusterApp extends App {
       ...(kept?.validate(states) ?? []),
     ]);
     const ofSecrets = this.#isTesting || all.length > 0 ? [] : findSecretWarnings(files, secrets.reveal);
-    const warnings = [...findings.warnings, ...ofSecrets];
+    const warnings = [...findings.warnings, ...secrets.warnings, ...ofSecrets];
     const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
     const written = writeOutput({
       outputs,
@@ -291,7 +291,7 @@ function printWarnings(warnings: readonly Finding[]): void {
     printWarning(paintFinding(formatWarning(warning), 'warning', styleOf(process.stderr)));
 }
 
-const placeholders: ResolvedSecrets = { reveal: (secret) => secret.placeholder, errors: [] };
+const placeholders: ResolvedSecrets = { reveal: (secret) => secret.placeholder, errors: [], warnings: [] };
 
 /** An environment variable; an empty one counts as not set. */
 function setting(name: string): string | undefined {

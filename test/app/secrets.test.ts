@@ -9,6 +9,7 @@ import { ClusterApp } from '../../lib/app';
 import { FileContent, OutputFile, SecretValue } from '../../lib/core';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, modesBelow } from '../support/folders';
+import { silentStderr } from '../support/stderr';
 import { configMap } from './objects';
 import { runFolder } from './writer/run-folder';
 
@@ -379,4 +380,24 @@ test('a world-readable file that now contains a secret gets restricted permissio
   app.synth();
   app.synth();
   expect(manifests()).toEqual({ 'prod-secrets.k8s.yaml': '0600 own' });
+});
+
+describe("a secret file's byte order mark", () => {
+  const stderr = silentStderr();
+
+  test.each([
+    ['before a password is reported once', '\ufeffhunter2', 'utf8', 1],
+    ['is not reported in UTF-16', '\ufeffhunter2', 'utf16le', 0],
+    ['is not reported before PEM', '\ufeff-----BEGIN KEY-----\nhunter2', 'utf8', 0],
+    ['is not reported if there is none', 'hunter2', 'utf8', 0],
+  ] as const)('%s', (_title, text, encoding, count) => {
+    const path = join(folder(), 'password');
+    writeFileSync(path, text, encoding);
+    const app = newApp();
+    const chart = new Chart(app, 'prod');
+    for (const name of ['one', 'two']) secretObject(chart, name, SecretValue.fromFile(path).base64());
+    app.synth();
+    expect(stderr().match(/KV1114.*password/g) ?? []).toHaveLength(count);
+    expect(stderr()).not.toContain('hunter2');
+  });
 });

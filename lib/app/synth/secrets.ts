@@ -1,3 +1,5 @@
+import type { IConstruct } from 'constructs';
+
 import type { Finding, SecretValue } from '../../core';
 import { KvorumError, OutputFile } from '../../core';
 import { CORE } from '../../core/errors/codes';
@@ -12,6 +14,8 @@ export interface ResolvedSecrets {
   readonly reveal: Reveal;
   /** The errors of the secrets that cannot be resolved. */
   readonly errors: readonly KvorumError[];
+  /** The warnings about how they were read. */
+  readonly warnings: readonly Finding[];
 }
 
 /** It gets every value on the way to a secret, so it sees a Terraform token before any encoding hides it. */
@@ -24,7 +28,7 @@ class CheckedSecrets extends Map<SecretValue, string> {
 }
 
 /** Resolves every secret of the files, each once. */
-export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets {
+export function resolveSecrets(pending: readonly PendingFile[], app: IConstruct): ResolvedSecrets {
   // A tolerated error would leave the whole file empty.
   const known: ReadSecrets = isEmergency() ? new Map<SecretValue, string>() : new CheckedSecrets();
   const values = new Map<SecretValue, string>();
@@ -42,7 +46,13 @@ export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets
       if (!errors.has(key)) errors.set(key, error);
     }
   }
-  return { reveal: (secret) => values.get(secret) ?? secret.placeholder, errors: [...errors.values()] };
+  const marked = new Set([...known.keys()].filter((secret) => secret._hasLostMark).map(({ source }) => source));
+  const warnings = [...marked].map((source) => ({
+    type: CORE.droppedMark,
+    scope: app,
+    details: { message: `the byte order mark of the secret ${source} is dropped` },
+  }));
+  return { reveal: (secret) => values.get(secret) ?? secret.placeholder, errors: [...errors.values()], warnings };
 }
 
 /** The warnings that depend on the values of secrets. */

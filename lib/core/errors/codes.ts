@@ -191,6 +191,16 @@ export const CORE = {
     fix: "create a key for this cluster only, with `ssh-keygen -t ed25519 -N '' -f ~/.ssh/kvorum-prod`, and copy it to each host with ssh-copy-id",
     source: 'kvorum',
   }),
+  droppedMark: defineFinding('core', {
+    code: 'KV1114',
+    level: 'warning',
+    title: 'a secret file starts with a byte order mark',
+    explanation:
+      'kvorum drops the mark. kvorum 0.4.0 and programs such as kubectl keep it, so it may be part of a password that ' +
+      'is in use. Without it, that password no longer opens its backup repository or disk.',
+    fix: "save the file without the mark. If the mark is part of a password in use, also add `.transformed('bom', (text) => '\\ufeff' + text)` to the secret",
+    source: 'kvorum',
+  }),
 
   unknownField: defineFinding('core', {
     code: 'KV1201',

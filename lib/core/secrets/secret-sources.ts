@@ -38,6 +38,13 @@ export function expandHome(path: string): string {
   return path.startsWith('~/') ? join(homedir(), path.slice(2)) : path;
 }
 
+/** The text of a secret file. */
+export interface SecretFile {
+  readonly value: string;
+  /** Whether it has lost a byte order mark that other programs would take for a part of it. */
+  readonly hasLostMark: boolean;
+}
+
 /**
  * Reads a text file, without its byte order mark.
  *
@@ -46,15 +53,16 @@ export function expandHome(path: string): string {
  * @param fix What to do if the file does not exist.
  * @throws KV1101 if it does not exist or is empty, KV1102 if it cannot be read as text.
  */
-export function fromFile(path: string, shown: string, fix = 'create the file, or name another one'): string {
+export function fromFile(path: string, shown: string, fix = 'create the file, or name another one'): SecretFile {
   const home = expandHome(path);
   const full = isAbsolute(home) ? home : join(process.cwd(), home);
+  let bytes: Buffer;
   let value: string;
   try {
     const stat = statSync(full);
     if (!stat.isFile()) raise(unreadableSecretError(shown, 'it is not a regular file'));
     if (stat.size > LARGEST_FILE) raise(unreadableSecretError(shown, 'it is larger than 1 MiB'));
-    const bytes = readFileSync(full);
+    bytes = readFileSync(full);
     value = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
   } catch (e) {
     if (KvorumError.isKvorumError(e)) throw e;
@@ -72,7 +80,8 @@ export function fromFile(path: string, shown: string, fix = 'create the file, or
   }
   if (value.trim() === '')
     raise(new KvorumError(CORE.secretMissing, undefined, { message: `the secret file ${shown} is empty` }));
-  return value;
+  // In UTF-16, the mark only tells the encoding. Before PEM, it is never part of the key.
+  return { value, hasLostMark: bytes.toString('utf8', 0, 3) === '\ufeff' && !value.includes('-----BEGIN ') };
 }
 
 /**

@@ -49,7 +49,7 @@ export class SecretValue {
   }
 
   /**
-   * The content of a text file at synth time, without a byte order mark.
+   * The content of a text file at synth time, without a byte order mark (KV1114).
    * `~/` means the home folder; a relative path starts at the working
    * folder of the synth.
    */
@@ -95,7 +95,12 @@ export class SecretValue {
    * @internal
    */
   public static _fromPath(path: string, label: SourceLabel, fix?: string): SecretValue {
-    return new SecretValue(`file:${label.inPlaceholder}`, () => fromFile(path, label.inErrors, fix));
+    const secret: SecretValue = new SecretValue(`file:${label.inPlaceholder}`, () => {
+      const { value, hasLostMark } = fromFile(path, label.inErrors, fix);
+      secret.#hasLostMark = hasLostMark;
+      return value;
+    });
+    return secret;
   }
 
   /**
@@ -145,6 +150,7 @@ export class SecretValue {
   readonly #read: (known?: ReadSecrets) => string;
   readonly #renderPlaceholder: (() => unknown) | undefined;
   #placeholder: string | undefined;
+  #hasLostMark = false;
   /** The secret that this one was derived from. */
   readonly #origin: SecretValue | undefined;
   #place: { readonly path: string; readonly property: string } | undefined;
@@ -166,6 +172,15 @@ export class SecretValue {
   /** The string that is shown in place of the value. */
   public get placeholder(): string {
     return (this.#placeholder ??= this.makePlaceholder());
+  }
+
+  /**
+   * Whether it is a file that has been read, and whose byte order mark may have been part of a password.
+   *
+   * @internal
+   */
+  public get _hasLostMark(): boolean {
+    return this.#hasLostMark;
   }
 
   private makePlaceholder(): string {
