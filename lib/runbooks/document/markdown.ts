@@ -215,6 +215,7 @@ const VARIABLES: Readonly<Record<string, RunbookText>> = {
   members_after: text('`NAME=PEER_URL` of each member of the new cluster, comma-separated'),
   manifests: text('the directory `scale-masters` next to this document'),
   managed: text('all masters, including new ones, as `managed=(master-1 master-2 master-3)`'),
+  objects_file: text('the path of a new file for the objects'),
   gone: text('the other masters'),
   survivor: text('the master whose data is kept'),
   configuration: text('the new `ClusterConfiguration`; copy it from the script'),

@@ -5,12 +5,12 @@ choose_helper() {
   if [ "$object_kind" = all ] && [ -z "$object_namespace" ]; then refuse '--kind all needs a --namespace'; fi
   # Stop the temporary servers if the run fails.
   clean_up() { do_stop_serving "$helper"; }
-  found=$backups/$(cksum < "$snapshot" | tr " " -)-$object_kind-${object_namespace:-cluster}-${object_name:-all}.yaml
+  objects_file=$backups/$(cksum < "$snapshot" | tr " " -)-$object_kind-${object_namespace:-cluster}-${object_name:-all}.json
 }
 
 # A temporary API server serves the snapshot on the loopback address of a master
 is_serve_snapshot() {
-  if [ -s "$found" ]; then echo yes && return; fi
+  if [ -s "$objects_file" ]; then echo yes && return; fi
   on "$1" << 'HOST'
 if kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes --request-timeout=5s get --raw=/readyz > /dev/null; then echo yes && return; fi
 if [ -e /var/lib/kvorum/objects ]; then echo "no: the temporary API server is not ready. To see why, run journalctl -u kvorum-objects-api -u kvorum-objects-etcd on $host"; else echo no; fi
@@ -38,69 +38,299 @@ systemd-run --quiet --collect --unit=kvorum-objects-etcd timeout 900 "$(command 
 # An API server gives up when its etcd takes long to start, as on a busy master.
 echo 'until "$@"; do sleep 2; done' > again
 systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 sh "$PWD/again" "$PWD/apiserver" "${flags[@]}" --etcd-servers=https://127.0.0.1:23790 \
-  --secure-port=16443 --bind-address=127.0.0.1 --authorization-mode=RBAC
+  --secure-port=16443 --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --authorization-mode=RBAC
 HOST
+}
+
+# without_recreated TABLE: removes the objects that controllers create again, and those that only such objects own.
+without_recreated() {
+  query "$1" "$1" '
+    function is_recreated(object,    i) {
+      if (!(object in recreated)) {
+        recreated[object] = 0
+        for (i = 1; i <= owner_count[object] && is_recreated(objects[owners[object, i]]); i++) continue
+        recreated[object] = i > 1 && i > owner_count[object]
+      }
+      return recreated[object]
+    }
+    table == 2 { if (!is_recreated($1)) print; next }
+    $2 == ".metadata.uid" { objects[text] = $1 }
+    $2 ~ /^[.]metadata[.]ownerReferences.*[.]uid$/ { owners[$1, ++owner_count[$1]] = text }
+    $1 == "configmap/kube-root-ca.crt" { recreated[$1] = 1 }
+    $1 ~ /^pod\// && $2 ~ /^[.]metadata[.]ownerReferences.*[.]controller$/ && text == "true" { recreated[$1] = 1 }
+    $1 ~ /^job[.]batch\// && $2 ~ /^[.]metadata[.]ownerReferences.*[.]kind$/ && text == "CronJob" { recreated[$1] = 1 }
+    $1 ~ /^service\// && $2 == ".spec.selector" { recreated["endpoints" substr($1, 8)] = 1 }
+    $2 == ".metadata.labels.endpointslice.kubernetes.io/managed-by" && text ~ /-controller[.]k8s[.]io$/ { recreated[$1] = 1 }'
+}
+
+# in_creation_order TABLE: what workloads need comes first. An owner comes after its dependents, which it would otherwise
+# create again: a claim empty, or a Secret with a new password. A new quota rejects everything until it has counted.
+in_creation_order() {
+  query "$1" '
+    function rank(object,    i, below) {
+      if (object in ranks) return ranks[object]
+      ranks[object] = 3
+      for (i = 1; i <= dependent_count[uids[object]]; i++) {
+        below = rank(dependents[uids[object], i])
+        if (below >= ranks[object]) ranks[object] = below + 1
+      }
+      return ranks[object]
+    }
+    !($1 in first) { first[$1] = count + 1; order[++objects] = $1 }
+    { rows[++count] = $0; last[$1] = count }
+    $2 == ".metadata.uid" { uids[$1] = text }
+    $2 ~ /^[.]metadata[.]ownerReferences.*[.]uid$/ { dependents[text, ++dependent_count[text]] = $1 }
+    $1 ~ /^(namespace|serviceaccount)\// { ranks[$1] = 0 }
+    $1 ~ /^(secret|configmap|persistentvolumeclaim|service|(role|rolebinding|networkpolicy)[.][a-z.]*k8s[.]io)\// { ranks[$1] = 1 }
+    $1 ~ /^limitrange\// { ranks[$1] = 2 }
+    $1 ~ /^resourcequota\// { ranks[$1] = 99 }
+    END {
+      for (i = 1; i <= objects; i++) if (rank(order[i]) > highest) highest = rank(order[i])
+      for (now = 0; now <= highest; now++) for (i = 1; i <= objects; i++) {
+        if (rank(order[i]) == now) for (row = first[order[i]]; row <= last[order[i]]; row++) print rows[row]
+      }
+    }'
 }
 
 # The objects are saved in a file on your machine
 is_find_objects() {
-  answer test -s "$found"
+  answer test -s "$objects_file"
 }
 do_find_objects() {
   objects=$(on "$1" << 'HOST'
 server=(kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes)
-get=("${server[@]}" get ${object_namespace:+--namespace="$object_namespace"})
+get=("${server[@]}" get --show-managed-fields -o json ${object_namespace:+--namespace="$object_namespace"})
 if [ "$object_kind" = all ]; then
-  # Dependencies come first. Objects that their owner or the cluster recreates are left out.
-  first='serviceaccounts secrets configmaps persistentvolumeclaims roles.rbac.authorization.k8s.io services'
-  made='events|events.events.k8s.io|endpoints|endpointslices.discovery.k8s.io|leases.coordination.k8s.io'
-  others=$("${server[@]}" api-resources --namespaced --verbs=list,create -o name | grep -vxE "$made|${first// /|}")
-  names=$("${get[@]}" namespace "$object_namespace" -o name)
-  for kind in $first $others; do
-    names="$names $("${get[@]}" "$kind" -o 'jsonpath={range .items[*]}{.metadata.name} {.metadata.ownerReferences[0].kind}{"\n"}{end}' | awk -v kind="$kind" 'NF == 1 { print kind "/" $1 }')"
-  done
+  # The objects of an aggregated API are not in the snapshot, and its discovery may fail here.
+  aggregated=$("${server[@]}" get apiservices -o 'jsonpath={range .items[?(@.spec.service.name)]}|[^.]+[.]{.spec.group}{end}')
+  kinds=$("${server[@]}" api-resources --namespaced --verbs=list,create -o name) || [ -n "$aggregated" ]
+  "${get[@]}" namespace "$object_namespace"
+  "${get[@]}" "$(grep -vxE "events|events.events.k8s.io|leases.coordination.k8s.io$aggregated" <<< "$kinds" | paste -s -d , -)"
 else
-  names=$("${get[@]}" "$object_kind" -o name ${object_name:+--field-selector="metadata.name=$object_name"})
+  "${get[@]}" "$object_kind" ${object_name:+--field-selector="metadata.name=$object_name"}
 fi
-if [ -z "$names" ]; then echo "the snapshot has no such object" >&2 && exit 1; fi
-for one in $names; do
-  echo ---
-  "${get[@]}" "$one" -o yaml | awk '/^[^ ]/ { section = $1; drop = section == "status:" }
-/^kind:/ { kind = $2 }
-/^  [^ -]/ {
-  drop = section == "status:"
-  if (section == "metadata:" && $1 ~ /^(uid|resourceVersion|creationTimestamp|deletionTimestamp|generation|selfLink|ownerReferences|managedFields):/) drop = 1
-  if (section == "spec:" && kind == "Service" && $1 ~ /^clusterIPs?:/) drop = 1
-}
-!drop'
-done
 HOST
   )
-  printf "%s\n" "$objects" > "$found"
+  # @functions@
+  wanted=$(to_table <<< "$objects")
+  if [ -z "$wanted" ]; then echo "the snapshot has no such object" >&2 && exit 1; fi
+  if [ "$object_kind" = all ]; then wanted=$(without_recreated "$wanted"); fi
+  wanted=$(without_assigned "$wanted")
+  in_creation_order "$wanted" | to_json > "$objects_file.part"
+  : > "$objects_file.created"
+  mv "$objects_file.part" "$objects_file"
+}
+
+# find_missing: prints the table of the objects to create. A Pod that has finished would run again.
+find_missing() {
+  local wanted live
+  wanted=$(to_table < "$objects_file")
+  live=$(get_live "$wanted")
+  query "$live" "$wanted" "$wanted" '
+    table == 1 || table == 2 && $1 ~ /^pod\// && $2 == ".status" { is_skipped[$1] = 1 }
+    table == 3 && !is_skipped[$1]'
+}
+
+# create_objects TABLE KUBECTL_ARGUMENT...: creates objects without their owners, whose UIDs are new. A finished Job is suspended
+# until it has its status again. The list is written first, so that an interrupted run loses no name.
+create_objects() {
+  local accounts=''
+  if [ -z "$1" ]; then return; fi
+  if [[ ${*:2} != *--dry-run* ]]; then cut -f 1 <<< "$1" | uniq >> "$objects_file.created"; fi
+  if [[ $1 = *kubernetes.io/service-account-token* ]]; then
+    accounts=$(kube get serviceaccounts ${object_namespace:+--namespace="$object_namespace"} -o json | to_table)
+  fi
+  query "$accounts" "$1" "$1" '
+    table == 1 && $2 == ".metadata.uid" { accounts[text] = 1 }
+    $2 == ".metadata.annotations.kubernetes.io/service-account.uid" && !(text in accounts) { has_stale_token[$1] = 1 }
+    table == 2 && $2 == ".status" { has_finished[$1] = 1 }
+    table < 3 || $2 ~ /^[.](status($|[.[])|metadata[.](uid|ownerReferences))/ { next }
+    # Kubernetes would delete the token of a former ServiceAccount. Without one, it issues a new token.
+    has_stale_token[$1] && $2 ~ /^[.]data|service-account[.]uid$/ { next }
+    has_finished[$1] && $2 == ".spec.suspend" { $4 = "true" }
+    { print }' | to_json | kube "${@:2}" -f -
+}
+
+# list_claims TABLE: prints the namespace, name and volume of each claim that has one.
+list_claims() {
+  query "$1" '
+    $1 !~ /^persistentvolumeclaim\// { next }
+    $2 == ".metadata.namespace" { namespace = text }
+    $2 == ".spec.volumeName" { print namespace, substr($1, index($1, "/") + 1), text }'
+}
+
+# describe_volume NAME: prints its reclaim policy, its phase and its claim, or nothing if it does not exist.
+describe_volume() {
+  kube get persistentvolume "$1" --ignore-not-found < /dev/null \
+    -o 'jsonpath={.spec.persistentVolumeReclaimPolicy} {.status.phase} {.spec.claimRef.namespace}/{.spec.claimRef.name}'
 }
 
 # The objects exist in the cluster
 is_create_objects() {
-  if kube get -f - < "$found" > /dev/null; then echo yes; else echo no; fi
+  # @functions@
+  # A controller may delete an object at once. The comparison then names it.
+  if [ -n "$acted" ]; then echo yes && return; fi
+  missing=$(find_missing)
+  answer test -z "$missing"
 }
 do_create_objects() {
-  # Only missing objects are created. They are passed on standard input, because kubectl may run on another machine.
-  rm -f "$work"/object-* "$work/missing"
-  awk -v file="$work/object-" '/^---$/ { close(file n); n++; next } { print > (file n) }' "$found"
-  for one in "$work"/object-*; do
-    there=$(kube get --ignore-not-found -o name -f - < "$one")
-    if [ -n "$there" ]; then continue; fi
-    # The namespace must exist before the dry run of its objects.
-    if grep -q '^kind: Namespace$' "$one"; then
-      kube create -o name -f - < "$one" >> "$found.created"
-    else
-      { echo --- && cat "$one"; } >> "$work/missing"
-    fi
-  done
-  if [ ! -e "$work/missing" ]; then return; fi
+  # @functions@
+  missing=$(find_missing)
+  # The dry run of other objects needs these. They are applied, because Kubernetes also creates the ServiceAccount default.
+  create_objects "$(query "$missing" '$1 ~ /^(namespace|serviceaccount)\//')" apply --server-side --field-manager=kubectl-create
+  missing=$(query "$missing" '$1 !~ /^(namespace|serviceaccount)\//')
   # A dry run first, so that one invalid object does not leave a partial restore.
-  kube create --dry-run=server -f - < "$work/missing"
-  kube create -o name -f - < "$work/missing" >> "$found.created"
+  create_objects "$missing" create --dry-run=server
+  # A retained volume still has the UID of the deleted claim. Without that, it is reserved for a claim of the same name.
+  list_claims "$missing" | while read -r namespace claim volume; do
+    state=$(describe_volume "$volume")
+    if [[ $state != 'Retain '*" $namespace/$claim" ]]; then continue; fi
+    kube patch persistentvolume "$volume" --type=merge --patch='{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}' < /dev/null
+  done
+  create_objects "$missing" create
+}
+
+# find_owner_patches CREATED LIVE: prints the table of the patches that give objects their owners again, as far as those exist.
+find_owner_patches() {
+  local references owners
+  # shellcheck disable=SC2016 # for awk
+  references='
+    $2 ~ /^[.]metadata[.]ownerReferences\[/ { at = $2; sub(/\].*/, "", at); field = substr($2, length(at) + 3) }
+    $2 !~ /^[.]metadata[.]ownerReferences\[/ { at = field = "" }
+    field == "apiVersion" { group = text; group = sub(/\/.*/, "", group) ? "." group : "" }
+    field == "kind" { kind = tolower(text) }
+    field == "name" { owner = kind group "/" text }'
+  # An owner whose kind no longer exists is an error here, and a difference later.
+  owners=$(query "$1" "$references"'
+    $2 == ".metadata.namespace" { namespace = $4 }
+    field != "" { values[field] = $4 }
+    field == "uid" && !is_listed[owner]++ {
+      printf "{\"apiVersion\":%s,\"kind\":%s,", values["apiVersion"], values["kind"]
+      printf "\"metadata\":{\"name\":%s,\"namespace\":%s}}\n", values["name"], namespace == "" ? "\"\"" : namespace
+    }')
+  if [ -z "$owners" ]; then return; fi
+  owners=$(kube get --ignore-not-found -o json -f - <<< "$owners" | to_table) || true
+  query "$owners" "$2" "$1" "$1" "$references"'
+    table == 1 && $2 == ".metadata.uid" { uids[$1] = $4 }
+    table == 2 { exists[$1] = 1; if (field == "uid") is_owned[$1, $4] = 1 }
+    table == 3 && field == "uid" && (owner in uids) {
+      new_uids[$1, at] = uids[owner]
+      if (exists[$1] && !is_owned[$1, uids[owner]]) needs_patch[$1] = 1
+    }
+    table < 4 || !needs_patch[$1] { next }
+    field == "uid" && (($1, at) in new_uids) { $4 = new_uids[$1, at] }
+    (($1, at) in new_uids) || $2 ~ /^([.](apiVersion|kind|metadata([.](name|namespace|ownerReferences))?))?$/'
+}
+
+# find_unfinished: sets `created` to the table of the created objects, `patches` to that of their missing owners, and `finished_jobs` to those
+# that lack their status, or are still suspended for it.
+find_unfinished() {
+  local live
+  created=$(to_table < "$objects_file")
+  created=$(query "$(cat "$objects_file.created")" "$created" 'table == 1 { is_created[$1] = 1 } table == 2 && is_created[$1]')
+  live=$(get_live "$created")
+  patches=$(find_owner_patches "$created" "$live")
+  finished_jobs=$(query "$(without_assigned "$live")" "$created" '
+    $2 == ".spec.suspend" { is_suspended[table, $1] = text == "true" }
+    table == 1 && $2 == ".status" { has_status[$1] = 1 }
+    table == 2 && $2 $4 == ".status{" && is_suspended[1, $1] && !(has_status[$1] && is_suspended[2, $1]) { print $1 }')
+}
+
+# The objects have their owners, and finished Jobs have their status
+is_link_objects() {
+  # @functions@
+  find_unfinished
+  answer test -z "$patches$finished_jobs"
+}
+do_link_objects() {
+  # @functions@
+  find_unfinished
+  if [ -n "$patches" ]; then to_json <<< "$patches" | kube apply --server-side --force-conflicts --field-manager=kvorum-restore -f -; fi
+  for job in $finished_jobs; do
+    rows=$(query "$job" "$created" 'table == 1 { job = $1 } table == 2 && $1 == job')
+    patch=(patch "$job" ${object_namespace:+--namespace="$object_namespace"} --type=merge)
+    kube "${patch[@]}" --subresource=status --patch="$(query "$rows" '$2 == "" || $2 ~ /^[.]status/' | to_json | tr -d '\n')"
+    kube "${patch[@]}" --patch="{\"spec\":{\"suspend\":$(query "$rows" '$2 == ".spec.suspend" { print text }')}}"
+  done
+}
+
+# list_differences: prints a line for each object that is not as in the snapshot, with paths but no values. A line that starts with
+# "note: " is no failure.
+list_differences() {
+  local wanted live namespace claim volume state
+  wanted=$(to_table < "$objects_file")
+  live=$(get_live "$wanted")
+  query "$wanted" "$(without_assigned "$live")" "$live" "$object_name" '
+    function add(object, path) {
+      sub(/ownerReferences.*/, "ownerReferences", path)
+      if (has_new_token(object) && path ~ /^[.]data[.]|service-account[.]uid$/) return
+      if (!is_named[object, path]++) paths[object] = paths[object] " " path
+    }
+    function has_new_token(object) { return accounts[1, object] != accounts[2, object] }
+    table == 4 { has_name = 1 }
+    table == 3 && $2 == ".metadata.deletionTimestamp" { is_deleting[$1] = 1 }
+    table > 2 { next }
+    !exists[table, $1]++ && table == 1 { order[++count] = $1 }
+    table == 1 && $2 == ".status" { has_finished[$1] = 1 }
+    $2 == ".spec.ttlSecondsAfterFinished" { expires[$1] = 1 }
+    $2 == ".metadata.uid" { uids[table, $1] = text }
+    $2 == ".metadata.annotations.kubernetes.io/service-account.uid" { accounts[table, $1] = text }
+    $1 ~ /^replicaset[.]apps\// && $2 == ".metadata.ownerReferences" { is_scaled[$1] = 1 }
+    $4 ~ /^[][{}]$/ || $2 ~ /^[.](status[.[]|metadata[.](uid|ownerReferences.*[.]uid|annotations[.]deployment[.]kubernetes[.]io\/))/ { next }
+    is_scaled[$1] && $2 == ".spec.replicas" { next }
+    { values[table, $1, $2] = $4; objects[++fields] = $1; field_paths[fields] = $2 }
+    END {
+      for (i = 1; i <= fields; i++) {
+        if (values[1, objects[i], field_paths[i]] "" != values[2, objects[i], field_paths[i]] "") add(objects[i], field_paths[i])
+      }
+      for (i = 1; i <= count; i++) {
+        object = order[i]
+        if (is_deleting[object]) print object " is being deleted"
+        else if (exists[2, object]) {
+          if (has_new_token(object)) print "note: " object " has a new token"
+          if (paths[object] == "") continue
+          if (uids[1, object] == uids[2, object] && !has_name) print "note: " object " was not deleted, and keeps its changes"
+          else print object " differs in" paths[object]
+        } else if (!has_finished[object]) print object " is missing"
+        else if (!expires[object]) print object " is missing: it had finished, and is not run again"
+      }
+    }'
+  list_claims "$(query "$live" "$live" 'table == 1 && $2 == ".status.phase" && text == "Bound" { is_bound[$1] = 1 } table == 2 && !is_bound[$1]')" |
+    while read -r namespace claim volume; do
+      state=$(describe_volume "$volume")
+      case $state in
+        '') state='which no longer exists' ;;
+        *' Available '* | *" Bound $namespace/$claim") state='which is still being bound' ;;
+        *) state=${state#* } && state="which is ${state% *}, and has the claim ${state#* }" ;;
+      esac
+      echo "persistentvolumeclaim/$claim lacks its volume $volume, $state"
+    done
+}
+
+# The objects are as in the snapshot
+is_compare_objects() {
+  # @functions@
+  differences=$(list_differences)
+  if grep -q -v -e '^note: ' -e '^$' <<< "$differences"; then echo no && return; fi
+  differences=${differences//note: /}
+  echo "yes${differences:+: ${differences//$'\n'/; }}"
+}
+do_compare_objects() {
+  # @functions@
+  for _ in {1..30}; do
+    differences=$(list_differences)
+    if [[ $differences != *'still being bound'* ]]; then break; fi
+    sleep 2
+  done
+  if ! grep -v -e '^note: ' -e '^$' <<< "$differences"; then return; fi
+  echo 'some objects are not as in the snapshot' >&2
+  exit 1
+}
+fallback_compare_objects() {
+  # @functions@
+  list_differences | sed 's/^/      /'
+  tell '      Existing objects are never replaced. To restore one, delete it. To accept a difference, remove the object from %s. That file may have Secrets.' "$objects_file"
+  return 1
 }
 
 # The temporary copy of the snapshot is removed from the master
@@ -118,8 +348,8 @@ HOST
 
 # The file with the objects is removed from your machine
 is_remove_objects() {
-  answer test ! -e "$found"
+  answer test ! -e "$objects_file"
 }
 do_remove_objects() {
-  rm -f "$found"
+  rm -f "$objects_file"
 }

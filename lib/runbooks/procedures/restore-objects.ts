@@ -1,3 +1,4 @@
+import type { BashValues } from '../../core/output/bash-source';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { certificatesOf } from '../cluster';
@@ -7,9 +8,17 @@ import { findTools } from '../steps/backup';
 import { checkKubectlTarget } from '../steps/nodes';
 import { SNAPSHOT, toSnapshot } from '../steps/restore';
 import { text } from '../text';
+import table from './object-table.sh';
 import source from './restore-objects.sh';
 
-const BASH = new BashFile(source);
+const BASH = new BashFile(`${table}\n${source}`);
+const SELECT = ['without_recreated', 'without_assigned', 'in_creation_order'];
+const CREATE = ['get_live', 'find_missing', 'create_objects', 'list_claims', 'describe_volume'];
+const LINK = ['get_live', 'without_assigned', 'find_owner_patches', 'find_unfinished'];
+const COMPARE = ['get_live', 'without_assigned', 'list_claims', 'describe_volume', 'list_differences'];
+const DELETE_CREATED = text(
+  'run kubectl delete on the objects listed in `$objects_file.created`; if that file is empty, nothing was created',
+);
 const HELPER = ['$helper'];
 const AT_THE_END = text('the last step of this runbook cleans everything up');
 
@@ -55,7 +64,9 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
       serveSnapshot(cluster),
       findObjects(),
       createObjects(),
+      linkObjects(),
       stopServing(),
+      compareObjects(),
       removeObjects(),
     ],
   };
@@ -83,12 +94,12 @@ function serveSnapshot(cluster: RunbookCluster): Step {
 
 function findObjects(): Step {
   return {
-    ...BASH.step('find_objects'),
+    ...BASH.step('find_objects', withFunctions(SELECT)),
     id: 'find',
     title: text('The objects are saved in a file on your machine'),
     hosts: HELPER,
     expect: text(
-      'Review the file. The status and any metadata that belongs to the old objects have been removed. The file may contain Secrets.',
+      'Review the file. What the server assigns has been removed, except the UIDs. The file may contain Secrets.',
     ),
     seconds: 60,
     takes: '1 s',
@@ -99,17 +110,48 @@ function findObjects(): Step {
 
 function createObjects(): Step {
   return {
-    ...BASH.step('create_objects'),
+    ...BASH.step('create_objects', withFunctions(CREATE)),
     id: 'create',
     title: text('The objects exist in the cluster'),
     hosts: ['workstation'],
     expect: text('Each of them is listed.'),
-    look: 'kubectl get -f "$found"',
+    look: 'kubectl get -f "$objects_file"',
     seconds: 60,
     takes: '1 s',
-    back: text(
-      'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created',
-    ),
+    back: DELETE_CREATED,
+    effects: [],
+  };
+}
+
+function linkObjects(): Step {
+  return {
+    ...BASH.step('link_objects', withFunctions(LINK)),
+    id: 'link',
+    title: text('The objects have their owners, and finished Jobs have their status'),
+    hosts: ['workstation'],
+    expect: text('Each object that needed a change is listed.'),
+    seconds: 60,
+    back: DELETE_CREATED,
+    effects: [],
+  };
+}
+
+/** It follows the clean-up on the master, because differences end the run. */
+function compareObjects(): Step {
+  return {
+    ...BASH.step('compare_objects', withFunctions(COMPARE)),
+    id: 'compare',
+    title: text('The objects are as in the snapshot'),
+    hosts: ['workstation'],
+    expect: text('No difference is listed.'),
+    fallback: BASH.lines('fallback_compare_objects', withFunctions(COMPARE)),
+    messages: [
+      text(
+        '      Existing objects are never replaced. To restore one, delete it. To accept a difference, remove the object from %s. That file may have Secrets.',
+      ),
+    ],
+    seconds: 600,
+    back: DELETE_CREATED,
     effects: [],
   };
 }
@@ -137,10 +179,14 @@ function removeObjects(): Step {
     title: text('The file with the objects is removed from your machine'),
     hosts: ['workstation'],
     expect: text('The file is gone.'),
-    look: 'ls "$found"',
+    look: 'ls "$objects_file"',
     seconds: 30,
     back: text('nothing to roll back'),
     effects: [],
     isHarmless: true,
   };
+}
+
+function withFunctions(names: readonly string[]): BashValues {
+  return { functions: ['to_table', 'to_json', 'query', ...names].map((name) => BASH.definition(name)).join('\n') };
 }

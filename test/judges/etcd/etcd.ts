@@ -23,11 +23,13 @@ const PROGRAMS: Readonly<Record<EtcdMinor, Readonly<Record<string, Judge>>>> = {
   '3.7': { etcd: 'etcd-3.7', etcdctl: 'etcdctl-3.7', etcdutl: 'etcdutl-3.7' },
 };
 
+/** What a suite lists in its needs when it runs some versions. */
+export function judgesOfEtcd(...versions: readonly EtcdMinor[]): readonly Judge[] {
+  return [...versions.flatMap((version) => Object.values(PROGRAMS[version])), 'openssl'];
+}
+
 /** What a suite lists in its needs when it runs every version. */
-export const etcdJudges: readonly Judge[] = [
-  ...new Set(ETCD_VERSIONS.flatMap((version) => Object.values(PROGRAMS[version]))),
-  'openssl',
-];
+export const etcdJudges = judgesOfEtcd(...ETCD_VERSIONS);
 
 /** The file of a program as an image of this version holds it; undefined when it has none of that name. */
 export function etcdProgram(version: EtcdMinor, name: string): string | undefined {

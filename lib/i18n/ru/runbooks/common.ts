@@ -261,12 +261,20 @@ export const COMMON: RunbookCatalogue = {
     'Временный API-сервер отдаёт снимок на localhost master-узла',
   '`ok`.': '`ok`.',
   'The objects are saved in a file on your machine': 'Объекты сохранены в файл на вашем компьютере',
-  'Review the file. The status and any metadata that belongs to the old objects have been removed. The file may contain Secrets.':
-    'Просмотрите файл. Из него удалены status и метаданные старых объектов. В нём могут быть секреты.',
+  'Review the file. What the server assigns has been removed, except the UIDs. The file may contain Secrets.':
+    'Просмотрите файл. Из него удалено всё, что назначает сервер, кроме UID. В нём могут быть секреты.',
+  'the path of a new file for the objects': 'путь к новому файлу для объектов',
   'The objects exist in the cluster': 'Объекты есть в кластере',
   'Each of them is listed.': 'Каждый из них в списке.',
-  'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created':
-    'выполните kubectl delete для объектов из `$found.created`; если файла нет, ничего не создано',
+  'run kubectl delete on the objects listed in `$objects_file.created`; if that file is empty, nothing was created':
+    'выполните kubectl delete для объектов из `$objects_file.created`; если файл пуст, ничего не создано',
+  'The objects have their owners, and finished Jobs have their status':
+    'Объектам возвращены владельцы, а завершённым Job — их статус',
+  'Each object that needed a change is listed.': 'В списке каждый объект, который пришлось изменить.',
+  'The objects are as in the snapshot': 'Объекты совпадают со снимком',
+  'No difference is listed.': 'Список отличий пуст.',
+  '      Existing objects are never replaced. To restore one, delete it. To accept a difference, remove the object from %s. That file may have Secrets.':
+    '      Существующие объекты не заменяются. Чтобы восстановить такой объект, удалите его. Чтобы принять отличие, уберите объект из файла %s. В этом файле могут быть секреты.',
   'The temporary copy of the snapshot is removed from the master': 'Временная копия снимка удалена с master-узла',
   'The file with the objects is removed from your machine': 'Файл с объектами удалён с вашей машины',
   'If the snapshot is from other machines, its off-cluster backups will be suspended once the API is up':
