@@ -1,5 +1,6 @@
 import { KvorumError, raise } from '../core/errors/error';
 import type { ErrorCollector } from '../core/errors/error-collector';
+import { quotaOf, setEtcdQuota } from '../etcd/quota';
 import { checkDistributionPlan, checkEndpointPlan, checkHostPlan, checkMachinePlan } from '../roles/check-plans';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { ROLES } from '../roles/codes';
@@ -66,6 +67,8 @@ export function bindStrategies(
     checkDistributionPlan(context, choice.distribution.bindDistribution(context, input)),
   )!;
   errors.throwAll();
+  const quota = distribution.etcdQuota ?? quotaOf(etcd?.external);
+  if (quota !== undefined) setEtcdQuota(context.chart, () => quota);
   const machines = makeMachineConfigs(context, hosts, endpoint, distribution);
   const { steps: toMachines, lastSteps } =
     infrastructure === undefined

@@ -14,6 +14,7 @@ import { Duration } from '../core/values/duration';
 import { IMAGE_PATTERN } from '../core/values/image-name';
 import type { AgeEncryption } from '../etcd/backup/age-encryption';
 import { AGE_ENCRYPTION } from '../etcd/backup/age-encryption';
+import { USUAL_WORK_SIZE } from '../etcd/backup/backup-props';
 import { backupScript } from '../etcd/backup/backup-script';
 import { checkCopy } from '../etcd/backup/copy-rules';
 import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
@@ -32,6 +33,7 @@ import {
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
 import { container, scriptContainer, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
+import { sizeForQuota } from '../etcd/quota';
 import { admitsHostPaths, archiveSettingsOf } from './archive-settings';
 
 /** Props of `DeckhouseArchiveCopy`. */
@@ -102,7 +104,7 @@ export interface DeckhouseArchiveCopyProps {
   /**
    * Disk space for a run: twice the size of the database.
    *
-   * @default 10Gi
+   * @default - in a cluster, five times `etcd.maxDbSize` and at least 10Gi; without that setting, 40Gi. Outside a cluster, 10Gi
    */
   readonly workSize?: string;
   /**
@@ -157,12 +159,11 @@ const DEFAULTS = {
   timeZone: 'Etc/UTC',
   deadline: '1h',
   startingDeadline: '6h',
-  workSize: '10Gi',
   memoryLimit: '1Gi',
   suspend: false,
 } as const;
 
-type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name'>>;
+type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name' | 'workSize'>>;
 
 const ARCHIVE = 'etcd-backup.tar.gz';
 const OUT = `${WORK.mountPath}/out`;
@@ -186,7 +187,7 @@ export class DeckhouseArchiveCopy extends Construct {
     const path = pathOf(scope, id);
     const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
-    const filled: Filled = { ...DEFAULTS, name: id, ...named };
+    const filled: Filled = { ...DEFAULTS, name: id, workSize: sizeForQuota(this, USUAL_WORK_SIZE), ...named };
     // The cluster's settings may be added or patched until the synth.
     const part = (key: keyof PodParts): unknown =>
       Lazy.any({ produce: () => podParts({ ...filled, ...this.sourceOf(filled) }, clusterNameOf(this))[key] });

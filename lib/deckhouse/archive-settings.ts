@@ -13,6 +13,8 @@ export interface ArchiveSettings {
   /** When the archive is made. Undefined for Deckhouse's default, which is daily at midnight. */
   readonly schedule: string | undefined;
   readonly encryptsSecrets: boolean;
+  /** In bytes. Without a setting it depends on the masters' memory, so this is the largest that Deckhouse chooses. */
+  readonly etcdQuota: number;
 }
 
 /** The settings in a construct's cluster, with Deckhouse's defaults. */
@@ -22,6 +24,7 @@ export function archiveSettingsOf(scope: IConstruct): ArchiveSettings {
     hostPath: stringAt(settings, 'etcd', 'backup', 'hostPath')?.replace(/(?<!\/)\/+$/, '') ?? '/var/lib/etcd',
     schedule: stringAt(settings, 'etcd', 'backup', 'cronSchedule'),
     encryptsSecrets: fieldAt(settings, 'apiserver', 'encryptionEnabled') === true,
+    etcdQuota: Number(fieldAt(settings, 'etcd', 'maxDbSize') ?? 8 * 2 ** 30),
   };
 }
 

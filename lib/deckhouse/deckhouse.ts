@@ -9,6 +9,7 @@ import { ANYTHING, copyProps, LIST, OBJECT, TEXT } from '../core/schema/props';
 import { object, optional, text } from '../core/schema/schema';
 import { placeSecrets } from '../core/schema/snapshot';
 import { LABEL_KEY_FORM } from '../core/values/labels';
+import { setEtcdQuota } from '../etcd/quota';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
@@ -17,6 +18,7 @@ import type { ClusterChoice, DistributionInput, IDistribution } from '../roles/r
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
+import { archiveSettingsOf } from './archive-settings';
 import { describeCluster } from './changes/describe-cluster';
 import { hasImportedId } from './changes/imported-ids';
 import { withMachineStep } from './changes/machine-change';
@@ -138,6 +140,7 @@ export class Deckhouse implements IDistribution {
     const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
+    setEtcdQuota(context.chart, () => archiveSettingsOf(context.chart).etcdQuota);
     const backup = input.etcd?.backup;
     if (backup?.offCluster !== undefined) loadBackup().addOffClusterBackup(context.chart, backup.offCluster, backup);
     const steps = withMachineStep(installSteps(context, this.bound, input.hosts), context, this.bound.dhctl);

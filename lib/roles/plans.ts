@@ -216,7 +216,8 @@ export interface DistributionPlan {
    */
   readonly isRunning?: boolean;
   /**
-   * The etcd database quota on each master, in bytes. An infrastructure checks its disk sizes against it.
+   * The etcd database quota on each master, in bytes. An infrastructure checks its disk sizes against it, and
+   * the work volumes of backups and restore Pods grow with it.
    *
    * @default - unknown, or the masters have no etcd
    */

@@ -123,7 +123,7 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
   /**
    * Disk space for a run: four times the size of the database, plus 256Mi.
    *
-   * @default 10Gi
+   * @default - 10Gi, or five times the cluster's etcd quota if that is more
    */
   readonly workSize?: string;
   /**
@@ -176,13 +176,15 @@ export const BACKUP_DEFAULTS = {
   keep: 12,
   keepDays: 0,
   minimumFree: 17,
-  workSize: '10Gi',
   memoryLimit: '2Gi',
 } as const;
+
+/** The work volume for etcd's default quota, in GiB. */
+export const USUAL_WORK_SIZE = 10;
 
 /** Defaults of a drill. */
 export const DRILL_DEFAULTS = { schedule: '0 3 * * 0', maxAge: '24h' } as const;
 
 /** Props with their defaults. */
 export type FilledBackupProps = EtcdBackupProps &
-  Required<Pick<EtcdBackupProps, keyof typeof BACKUP_DEFAULTS | 'name' | 'endpoint'>>;
+  Required<Pick<EtcdBackupProps, keyof typeof BACKUP_DEFAULTS | 'name' | 'endpoint' | 'workSize'>>;

@@ -13,9 +13,10 @@ import { createCronJob, validateSchedule } from '../jobs/cron-job';
 import { createCronJobAlerts } from '../jobs/cron-job-alerts';
 import { endpointOfNode, validateCronJob } from '../jobs/cron-job-props';
 import { defaultJobNamespace } from '../jobs/job-namespace';
+import { sizeForQuota } from '../quota';
 import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
-import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
+import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS, USUAL_WORK_SIZE } from './backup-props';
 import { checkCopy } from './copy-rules';
 import { clusterNameOf } from './off-cluster';
 import { registerScheduledBackup, removeDefaultBackup } from './scheduled-backup';
@@ -25,7 +26,7 @@ import { createStorageSecret } from './storage-access';
  * Backups of an etcd on control-plane nodes, as kubeadm sets it up, or of an external one. A CronJob saves one snapshot per run, restores it,
  * compares it with the member that it came from, and only then stores it. Requires Kubernetes 1.29.
  *
- * A failed run neither stores an unverified snapshot nor prunes anything. The API server's own files (its keys, and the
+ * A run prunes only after it has stored a verified snapshot, whether or not its off-cluster copy succeeds. The API server's own files (its keys, and the
  * key that encrypts Secrets in etcd) are only included if you set `controlPlaneFiles`.
  */
 export class EtcdBackup extends Construct {
@@ -52,7 +53,7 @@ export class EtcdBackup extends Construct {
     const filled: FilledBackupProps = {
       ...BACKUP_DEFAULTS,
       name: id,
-
+      workSize: sizeForQuota(this, USUAL_WORK_SIZE, named.external),
       endpoint,
       ...named,
       namespace,

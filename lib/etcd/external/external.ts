@@ -12,6 +12,7 @@ import { REPLICAS } from '../../topology/quorum';
 import { ETCD } from '../codes';
 import { EtcdConnection } from '../connection';
 import { validateEtcdImage, warnOfPatch } from '../image';
+import { setEtcdQuota } from '../quota';
 import type { EtcdVersion } from '../version';
 import type { EtcdLoadBalancer, ExternalEtcdMember, ExternalEtcdProps } from './external-props';
 import { EXTERNAL_PROPS } from './external-props';
@@ -72,6 +73,7 @@ export class ExternalEtcd {
       version,
       ...(!urlsSayAll && { members: places }),
     });
+    setEtcdQuota(this.connection, () => quotaBytes);
   }
 
   /**

@@ -16,6 +16,7 @@ import { validateEtcdImage, validateImage } from '../image';
 import { controlPlaneNode } from '../jobs/cron-job';
 import type { ContainerSpec } from '../jobs/pod';
 import { container, pullSecrets, QUIET_POD } from '../jobs/pod';
+import { sizeForQuota } from '../quota';
 import type { EtcdRestorePodProps } from './restore-props';
 import { RESTORE_PROPS } from './restore-props';
 import { restoreSource, STORE, validateSource } from './restore-source';
@@ -33,7 +34,8 @@ const MEMBER: RestoredMember = {
   initialCluster: `restored=${PEER_URL}`,
   token: 'kvorum-restore-pod',
 };
-const STORE_SIZE = { plain: '5Gi', prepared: '10Gi' } as const;
+/** For etcd's default quota, in GiB. */
+const STORE_SIZE = { plain: 5, prepared: 10 } as const;
 const MEMORY_LIMIT = '2Gi';
 const LIFETIME = '4h';
 
@@ -63,7 +65,7 @@ export class EtcdRestorePod extends Construct {
         ...(namespace !== undefined && { namespace }),
         labels: { 'app.kubernetes.io/name': 'etcd-restore' },
       },
-      spec: podSpec(checked, clusterNameOf(this)),
+      spec: podSpec(this, checked),
     });
     if (checked.offCluster !== undefined) warnOfShell(this, checked.offCluster);
     if (isDatabaseOfMember(checked)) {
@@ -99,10 +101,10 @@ function validateValue(props: EtcdRestorePodProps): readonly Diagnostic[] {
   ];
 }
 
-function podSpec(props: EtcdRestorePodProps, cluster: string | undefined): Readonly<Record<string, unknown>> {
+function podSpec(scope: Construct, props: EtcdRestorePodProps): Readonly<Record<string, unknown>> {
   const { version, image, restoreImage = image, copiedDatabase: withoutHash } = props;
-  const { snapshot, steps, volumeMounts, volumes } = restoreSource(props, cluster);
-  const { storeSize = STORE_SIZE[steps.length === 0 ? 'plain' : 'prepared'] } = props;
+  const { snapshot, steps, volumeMounts, volumes } = restoreSource(props, clusterNameOf(scope));
+  const { storeSize = sizeForQuota(scope, STORE_SIZE[steps.length === 0 ? 'plain' : 'prepared']) } = props;
   const { memoryLimit = MEMORY_LIMIT, lifetime = LIFETIME } = props;
   const resources = { cpu: '100m', memory: '256Mi', memoryLimit };
   const etcdctl = ['etcdctl', `--endpoints=http://127.0.0.1:${CLIENT_PORT}`];

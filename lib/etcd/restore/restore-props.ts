@@ -94,7 +94,7 @@ export interface EtcdRestorePodProps {
    * Disk space for the restored store, a quantity: at least twice the size of the snapshot, plus 128Mi for the log.
    * Fetching, decrypting and unpacking each need the size of the snapshot in addition.
    *
-   * @default - 5Gi; 10Gi if the file is not a plain snapshot on the node
+   * @default - 5Gi; 10Gi if the file is not a plain snapshot on the node. In a cluster whose etcd quota is above 2 GiB, more in proportion
    */
   readonly storeSize?: string;
   /**

@@ -20,7 +20,7 @@ import { givenNodeOptions } from '../../topology/node-options';
 import { withoutAuditUpdate } from '../changes/audit-update';
 import { postponeDefaults } from '../changes/postpone-defaults';
 import { addEtcdBackup } from '../configuration/etcd-backup';
-import { validateEtcdFlag } from '../configuration/etcd-flags';
+import { etcdQuota, validateEtcdFlag } from '../configuration/etcd-flags';
 import { findAddressesOfOneHost } from '../configuration/host-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { CLUSTER } from '../facts/codes/cluster';
@@ -92,7 +92,11 @@ export class ExistingKubeadm implements IDistribution {
       });
     }
     const joins = context._hasRunbooks !== false && unsupported.length === 0 ? joinWorkerSteps(plan, context) : [];
-    return { steps: [...joins, { ...applyObjectsStep(context), _needsObjects: true }] };
+    const quota = [this.props.localEtcd?.extraArgs?.['quota-backend-bytes'] ?? '0'].flat().at(-1)!;
+    return {
+      steps: [...joins, { ...applyObjectsStep(context), _needsObjects: true }],
+      ...(input.etcd?.external === undefined && { etcdQuota: etcdQuota({ 'quota-backend-bytes': quota }) }),
+    };
   }
 
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
