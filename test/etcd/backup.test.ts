@@ -73,13 +73,14 @@ describe('EtcdBackup', () => {
   });
 
   it.each([
-    [{}, ['prepare', 'save', 'restore', 'serve', 'verify', 'store', 'copy-off-cluster', 'prune']],
+    [{}, ['prepare', 'save', 'restore', 'serve', 'verify', 'store', 'prune', 'copy-off-cluster', 'report']],
     [{ offCluster: undefined }, ['prepare', 'save', 'restore', 'serve', 'verify', 'store', 'prune']],
     [
       { offCluster: rclone, encryption: new AgeEncryption(age) },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'store'],
-        ...['copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-complete', 'prune'],
+        ...['prune', 'copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-marker', 'copy-off-cluster-complete'],
+        'report',
       ],
     ],
     [
@@ -90,7 +91,8 @@ describe('EtcdBackup', () => {
       },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'collect', 'encrypt-control-plane', 'store'],
-        ...['copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-complete', 'remove-old-copies', 'prune'],
+        ...['prune', 'copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-marker', 'copy-off-cluster-complete'],
+        ...['remove-old-copies', 'report'],
       ],
     ],
   ])('its steps with %j', (props, steps) => {

@@ -40,12 +40,13 @@ describe("rclone's files", () => {
     );
   });
 
-  it('include latest only if no complete copy has a time', () => {
+  it('include latest, which is the newest only if no complete copy has a time', () => {
     const folders = { latest: BACKUP, 'by-hand-20260101-abcde': BACKUP, 'b-29454121-abcde': ['snapshot.db'] };
     expect(list(folders)).toEqual(['- unknown - by-hand-20260101-abcde', '- unknown - latest']);
-    expect(list({ latest: BACKUP, 'b-29454120-abcde': ['etcd-backup.tar.gz.age'] })).toEqual([
-      '20260101T060000Z unknown - b-29454120-abcde',
-    ]);
+    expect(call(list(folders), 'newest_copies')).toEqual(['- unknown - latest']);
+    const copies = list({ latest: BACKUP, 'b-29454120-abcde': ['etcd-backup.tar.gz.age'] });
+    expect(copies).toEqual(['- unknown - latest', '20260101T060000Z unknown - b-29454120-abcde']);
+    expect(call(copies, 'newest_copies')).toEqual(copies.slice(1));
   });
 
   it('are ignored if somebody else has named them', () => {

@@ -26,7 +26,7 @@ const ENCRYPTED = `${WORK.mountPath}/out/snapshot.db.age`;
 
 type Spec = Readonly<Record<string, unknown>>;
 
-/** The Pod that saves, verifies, stores and prunes. If a container fails, the later ones do not run. */
+/** The Pod that saves, verifies, stores, prunes and copies. If a container fails, the later ones do not run. */
 export function backupPod(props: FilledBackupProps, cluster: string | undefined): Spec {
   const { encryption, offCluster, hostNetwork } = props;
   const member = memberAccess(props);
@@ -39,6 +39,7 @@ export function backupPod(props: FilledBackupProps, cluster: string | undefined)
     label: props.name,
     cluster,
   };
+  const prune = script(props, 'prune', [WORK, BACKUPS]);
   const pod = podOf(
     props,
     [
@@ -51,11 +52,10 @@ export function backupPod(props: FilledBackupProps, cluster: string | undefined)
         ? []
         : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...controlPlaneContainers(props)]),
       script(props, 'store', [WORK, BACKUPS]),
-      // The copy runs after the store step, so that an unreachable remote does not lose the backup. It runs before the
-      // prune, so that nothing is removed if it fails.
-      ...(offCluster?.copyTo(transport) ?? []),
+      // The copy comes last: otherwise a broken storage would let the node's disk fill up, and stop its backups too.
+      ...(offCluster === undefined ? [] : [prune, ...offCluster.copyTo(transport)]),
     ],
-    script(props, 'prune', [WORK, BACKUPS]),
+    offCluster === undefined ? prune : script(props, 'report', [WORK]),
     [hostPath(BACKUPS, props.hostPath, 'DirectoryOrCreate'), ...member.volumes, ...controlPlaneVolumes(props)],
   );
   return hostNetwork ? { ...pod, hostNetwork } : pod;
@@ -181,7 +181,7 @@ function script(
   };
   return scriptContainer(
     { name: step, image: props.toolImage, volumeMounts },
-    backupScript(step, external !== undefined),
+    backupScript(step, { isExternal: external !== undefined, isCopied: props.offCluster !== undefined }),
     values,
   );
 }

@@ -12,6 +12,7 @@ export type BackupStep =
   | 'collect'
   | 'store'
   | 'prune'
+  | 'report'
   | 'identify'
   | 'fetch'
   | 'check'
@@ -37,6 +38,7 @@ const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
   collect: [],
   store: [],
   prune: [NUMBER, KNOWN_FORM, BACKUPS],
+  report: [],
   identify: [NUMBER, ASK, IDENTIFY],
   fetch: [KNOWN_FORM, BACKUPS],
   check: [NUMBER, KNOWN_FORM, copyFunctions('read_owner_file')],
@@ -47,10 +49,13 @@ const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
 /**
  * The script of a step.
  *
- * @param isExternal Whether the step `connect` has chosen the member.
+ * @param options.isExternal Whether the step `connect` has chosen the member.
+ * @param options.isCopied Whether an off-cluster copy follows `prune`, and then `report`.
  */
-export function backupScript(step: BackupStep, isExternal = false): string {
+export function backupScript(step: BackupStep, { isExternal = false, isCopied = false } = {}): string {
   const asksMember = isExternal && ['save', 'prepare', 'verify', 'identify'].includes(step);
   const functions = [...FUNCTIONS[step], ...(asksMember ? [BASH.body('use_chosen_member')] : [])];
-  return buildShellScript('etcd-backup', functions, BASH.body(step, VALUES));
+  const body = BASH.body(step, VALUES);
+  const continues = step === 'prune' && isCopied;
+  return buildShellScript('etcd-backup', functions, continues ? BASH.body('prune_and_continue', { prune: body }) : body);
 }

@@ -66,8 +66,8 @@ save() {
 
 prepare() {
   mkdir -p "$WORK/out" "$WORK/tmp"
-  # What a run has left that was ended in the middle. A younger one may still be at work.
-  find "$BACKUPS" -maxdepth 1 -name '.incomplete-*' -mmin +1440 -exec rm -rf {} +
+  # What a run has left that was ended in the middle. A younger one may still be at work. `prune` reports what cannot be removed.
+  find "$BACKUPS" -maxdepth 1 -name '.incomplete-*' -mmin +1440 -exec rm -rf {} + || true
   live /v3/maintenance/status '{}' "$WORK/status.json"
   live /v3/cluster/member/list '{}' "$WORK/members.json"
   bytes=$(number dbSize "$WORK/status.json")
@@ -165,7 +165,7 @@ prune() {
       "$current is stored, nothing is pruned, and the next run ends as usual"
   fi
   others=$(backups | grep -vxF "$current" | sort -r) || true
-  kept=1
+  kept=1 stuck=''
   young=$(($(date -u +%s) - KEEP_DAYS * 86400))
   for folder in $others; do
     [ ! -f "$folder/keep" ] || continue
@@ -174,11 +174,27 @@ prune() {
     made=$(number seconds "$folder/manifest.json")
     [ "$KEEP_DAYS" = 0 ] || [ "${made:-0}" -lt "$young" ] || continue
     # Renamed first: a half-removed backup must not look like a whole one.
-    gone=$BACKUPS/.incomplete-old-${folder##*/}
-    mv "$folder" "$gone"
-    rm -rf "$gone"
-    echo "etcd-backup: pruned $folder"
+    if mv "$folder" "$BACKUPS/.incomplete-old-${folder##*/}"; then echo "etcd-backup: pruning $folder"; else stuck="$stuck $folder"; fi
   done
+  for folder in "$BACKUPS"/.incomplete-old-* $(find "$BACKUPS" -maxdepth 1 -name '.incomplete-[0-9]*' -mmin +1440); do
+    rm -rf "$folder" || stuck="$stuck $folder"
+  done
+  [ -z "$stuck" ] || fail "$current is stored, but these cannot be removed:$stuck"
+}
+
+# A failed container would end the Pod before its off-cluster copy. So `report` fails in the place of `prune`.
+prune_and_continue() {
+  set +e
+  (
+    set -e
+    # @prune@
+  ) 2> "$WORK/prune-errors"
+  echo "$?" > "$WORK/prune-status"
+  cat "$WORK/prune-errors" >&2
+}
+
+report() {
+  [ "$(cat "$WORK/prune-status")" = 0 ] || fail "$(sed 's/^etcd-backup: //' "$WORK/prune-errors")"
 }
 
 identify() {

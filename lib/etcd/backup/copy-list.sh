@@ -39,10 +39,8 @@ parse_rclone_files() {
         has_snapshot = files ~ / snapshot[.]db([.]age)? / && files ~ / SHA256SUMS / && files ~ / manifest[.]json /
         if (copy == "latest" || !(has_snapshot || files ~ / etcd-backup[.]tar[.]gz([.]age)? /)) continue
         show(1, time_of_pod(copy) " unknown - " copy)
-        if (time_of_pod(copy) != "-") has_time = 1
       }
-      # On WebDAV, "latest" may hold the first copy.
-      if (("latest" in earlier) && !has_time) show(1, "- unknown - latest")
+      if ("latest" in earlier) show(1, "- unknown - latest")
     }' | LC_ALL=C sort
 }
 
@@ -60,7 +58,8 @@ parse_restic_snapshots() {
     END { flush() }'
 }
 
-# newest_copies: keeps the newest copy of each owner in the list on stdin.
+# newest_copies: keeps the newest copy of each owner in the list on stdin. "latest" has no time, so it is only the last resort: on WebDAV,
+# it may hold the first copy.
 newest_copies() {
   awk '$1 != "-" || $4 == "latest" { newest[$2] = $0 } END { for (owner in newest) print newest[owner] }' | LC_ALL=C sort
 }

@@ -8,7 +8,7 @@ import type { ContainerSpec } from '../jobs/pod';
 import { scriptContainer } from '../jobs/pod';
 import { buildShellScript } from '../jobs/shell-functions';
 import { CHOOSE_COPY, copyFunctions } from './copy-functions';
-import type { CopyRetention, IOffClusterCopy, Transport, Variables } from './off-cluster';
+import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
 import { RETENTION, retentionVariables, toolContainer, UNNAMED_CLUSTER, validateStorage } from './off-cluster';
 import source from './rclone.sh';
 import type { StorageAccess } from './storage-access';
@@ -36,7 +36,8 @@ export interface RcloneRemoteProps {
   readonly destination: string;
   /**
    * Which of this cluster's copies to keep. The image then needs `/bin/sh`, which the official one has, and the
-   * credentials must allow deletion: anybody who takes over the cluster can then also delete its backups.
+   * credentials must allow deletion: anybody who takes over the cluster can then also delete its backups. A bucket
+   * with versioning keeps the deleted files as old versions.
    *
    * @default - all: delete copies from another place
    */
@@ -58,9 +59,6 @@ const PROPS = object<RcloneRemoteProps>({
 });
 
 const BASH = new BashSource(source);
-
-// For a single file, rclone first tries to create the bucket, which the credentials may not allow.
-const BUCKET_EXISTS: Variables = { RCLONE_S3_NO_CHECK_BUCKET: 'true', RCLONE_AZUREBLOB_NO_CHECK_CONTAINER: 'true' };
 
 /** An rclone remote, such as a bucket or a server. It does not encrypt, unless the remote has the type crypt. */
 export class RcloneRemote implements IOffClusterCopy {
@@ -87,7 +85,9 @@ export class RcloneRemote implements IOffClusterCopy {
     return [
       this.rclone(transport, '-owner', ['copy', '--include=/owner_*', temporary, copy]),
       this.rclone(transport, '', ['copy', '--immutable', folder, copy]),
-      this.rclone(transport, '-complete', ['touch', `${copy}/complete`], BUCKET_EXISTS),
+      // In the storage, `touch` would send no checksum, and a bucket with Object Lock rejects such an upload.
+      this.rclone(transport, '-marker', ['touch', `${temporary}/complete`]),
+      this.rclone(transport, '-complete', ['copy', '--include=/complete', temporary, copy]),
       ...this.removal({ ...transport, container: 'remove-old-copies' }, cluster),
     ];
   }
@@ -123,8 +123,8 @@ export class RcloneRemote implements IOffClusterCopy {
     return `${this.props.destination}/${label}`;
   }
 
-  private rclone(transport: Transport, suffix: string, args: readonly string[], variables?: Variables): ContainerSpec {
+  private rclone(transport: Transport, suffix: string, args: readonly string[]): ContainerSpec {
     const named = { ...transport, container: transport.container + suffix };
-    return toolContainer(named, this.props, ['rclone', '--log-level=NOTICE', ...args], variables);
+    return toolContainer(named, this.props, ['rclone', '--log-level=NOTICE', ...args]);
   }
 }

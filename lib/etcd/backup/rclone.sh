@@ -23,7 +23,9 @@ remove_old_copies() {
   for copy in $complete; do rclone deletefile "$PLACE/$copy/complete"; done
   # A younger upload may still be running.
   for copy in $complete $(old_copies incomplete 0 1); do
-    rclone purge "$PLACE/$copy"
+    # `purge` would also delete the versions that a bucket keeps, or fail if they are locked.
+    rclone delete "$PLACE/$copy"
+    rclone rmdirs "$PLACE/$copy"
     echo "etcd-backup: removed $copy"
   done
 }

@@ -86,5 +86,6 @@ export class ResticRepository implements IOffClusterCopy {
 }
 
 function shellCommand(functions: readonly string[], body: string): readonly string[] {
-  return ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn'), ...functions], body)];
+  const locking = [BASH.definition('are_locks_abandoned'), BASH.definition('in_turn')];
+  return ['/bin/sh', '-c', buildShellScript('etcd-backup', [...locking, ...functions], body)];
 }

@@ -1,22 +1,35 @@
 # shellcheck shell=sh
 
-# in_turn ARGUMENT...: restic, once no other run is in its way. A run that was killed leaves its lock. `unlock` removes those of
-# dead runs alone: at once where it can see that they are dead, else after half an hour.
+# are_locks_abandoned: whether there are locks, and all are older than half an hour. A live run replaces its lock every five minutes.
+are_locks_abandoned() {
+  locks=$(restic --no-cache --no-lock list locks) && [ -n "$locks" ] || return 1
+  for lock in $locks; do
+    made=$(restic --no-cache --no-lock cat lock "$lock" | sed -n 's/.*"time": *"\(.\{10\}\)T\(.\{8\}\)[.0-9]*\([^"]*\)".*/\1 \2 \3/p')
+    [ -n "$made" ] || continue
+    # An offset has the opposite sign in TZ.
+    seconds=$(TZ=UTC$(echo "${made##* }" | sed y/Z+-/0-+/) date -d "${made% *}" +%s) || return 1
+    [ $(($(date +%s) - seconds)) -gt 1800 ] || return 1
+  done
+  [ "$(restic --no-cache --no-lock list locks)" = "$locks" ]
+}
+
+# in_turn ARGUMENT...: restic, once no other run is in its way. A run that was killed leaves its lock. `unlock` alone is not safe: it
+# also removes the live lock of a process that it cannot see, if the host names are equal, as they can be with hostNetwork.
 in_turn() {
   tries=0
-  while :; do
-    restic --no-cache unlock > "$TMPDIR/unlock" 2>&1 || true
-    if restic --no-cache "$@" 2> "$TMPDIR/why"; then
-      cat "$TMPDIR/why" >&2
-      return
-    fi
-    case $(cat "$TMPDIR/why") in
-      *'already locked'*) [ "$tries" -lt 210 ] || fail "another run has the repository: $(cat "$TMPDIR/why")" ;;
-      *) fail "$(cat "$TMPDIR/why")" ;;
-    esac
+  until restic --no-cache "$@" 2> "$TMPDIR/why"; do
+    grep -q 'already locked' "$TMPDIR/why" || fail "$(cat "$TMPDIR/why")"
     tries=$((tries + 1))
-    sleep 10
+    [ "$tries" -le 210 ] || fail "another run has the repository: $(cat "$TMPDIR/why")"
+    if are_locks_abandoned; then
+      restic --no-cache unlock
+      # If a run has begun just now and lost its lock, it has finished by then, or has written the next one.
+      sleep 330
+    else
+      sleep 10
+    fi
   done
+  cat "$TMPDIR/why" >&2
 }
 
 # The root file system is read-only: no cache, and temporary files go elsewhere.
@@ -34,6 +47,8 @@ backup() {
 }
 
 forget() {
+  # The backup's own lock would block it.
+  ! grep -q 'error while unlocking' "$TMPDIR/why" || fail "the copy is stored, but retention needs the right to delete"
   set -- --keep-last="$KEEP"
   [ "$KEEP_DAYS" = 0 ] || set -- "$@" --keep-within="${KEEP_DAYS}d"
   in_turn forget --prune --tag=etcd-backup --host="$host" --group-by=host "$@"

@@ -26,11 +26,11 @@ run_tool() (
   if [ -e "$environment" ]; then source "$(dirname "$environment")/${environment##*/}"; fi
   TZ=UTC exec "$tool" "$@"
 )
-# A copy of an earlier release has its time only in its manifest, if somebody has named its Job.
+# A copy of an earlier release has its time only in its manifest, if somebody has named its Job. "latest" repeats another copy.
 add_missing_times() {
   local time rest
   while read -r time rest; do
-    if [ "$time" = - ]; then
+    if [[ $time = - && ${rest##* } != latest ]]; then
       time=$(run_tool cat -- "$destination/$label/${rest##* }/manifest.json" 2> /dev/null < /dev/null | sed -n 's/.*"time":"\([0-9TZ]*\)".*/\1/p') || true
     fi
     echo "${time:--} $rest"
@@ -84,7 +84,8 @@ stop_with_list() {
 # fetch_without_owner TIME: fetches this cluster's newest copy among those after TIME that have no owner. Only the data shows whose they are.
 fetch_without_owner() {
   local candidates found tries=0 most=10
-  candidates=$(awk -v after="$1" '$2 == "unknown" && $1 > after && ($1 != "-" || $4 == "latest") { list = $4 " " list } END { print list }' <<< "$copies")
+  candidates=$(awk -v after="$1" '$2 == "unknown" && $1 > after { if ($1 != "-") list = $4 " " list; else if ($4 == "latest") last = $4 }
+    END { print list ? list : last }' <<< "$copies")
   for copy in $candidates; do
     if [ $((++tries)) -gt "$most" ]; then
       stop_with_list "$(tell 'None of the newest %s copies without an owner is usable. Choose with --owner, or with --list and --copy' "$most")" <<< "$fitting"
@@ -101,7 +102,7 @@ fetch_without_owner() {
 
 describe_missing_owner() {
   tell 'The copy has no owner, because kvorum 0.4.0 or earlier made it.'
-  if grep -q '^- ' <<< "$copies"; then tell 'warning: some copies have no time in their names, and may be newer. See --list'; fi
+  if [ -n "$(awk '$1 == "-" && $4 != "latest"' <<< "$copies")" ]; then tell 'warning: some copies have no time in their names, and may be newer. See --list'; fi
 }
 
 fetch_newest() {

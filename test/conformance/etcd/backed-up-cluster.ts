@@ -10,6 +10,7 @@ import type { CopyRetention, EtcdBackupProps, EtcdRestorePodProps } from 'kvorum
 import { EtcdServer } from '../../judges/etcd/etcd';
 import type { PodOptions, PodSpec } from '../../judges/kubernetes/pod';
 import { must, until } from '../../judges/run';
+import type { Deletes } from './bucket';
 import { FetchingProject } from './fetching-project';
 import { programOf, runJobPod } from './restore-pods';
 import type { Storage } from './storages';
@@ -24,6 +25,8 @@ export interface Program {
   readonly name?: string;
   readonly address?: string;
   readonly retention?: CopyRetention;
+  /** Default: what the manual gives the key, with or without `retention`. */
+  readonly deletes?: Deletes;
   readonly backup?: Partial<EtcdBackupProps>;
   readonly restorePod?: Partial<EtcdRestorePodProps>;
 }
@@ -37,6 +40,7 @@ export class BackedUpCluster {
   private project!: FetchingProject;
   private pods!: Record<'backup' | 'drill' | 'restore', PodSpec>;
   private program: Program = {};
+  private readonly backups: string;
   private runs = 0;
   private lastSecond = 0;
 
@@ -44,13 +48,14 @@ export class BackedUpCluster {
     private readonly storage: Storage,
     program: Program = {},
   ) {
+    this.backups = this.newFolder();
     this.edit(program);
   }
 
   public edit(change: Program): void {
     this.program = { address: '192.0.2.1', ...this.program, ...change };
     const { retention, backup, restorePod } = this.program;
-    const common = { ...IMAGES, offCluster: this.storage.offCluster(retention) };
+    const common = { ...IMAGES, offCluster: this.storage.offCluster(retention, this.deletes) };
     this.project = new FetchingProject(
       this.newFolder(),
       (cluster) => {
@@ -88,12 +93,18 @@ export class BackedUpCluster {
   public async backUp(change = (spec: PodSpec) => spec) {
     await until('a new second has begun', () => Math.floor(Date.now() / 1000) > this.lastSecond);
     await this.server!.put(`/registry/${randomUUID()}`, 1);
-    const backups = this.newFolder();
+    const { backups } = this;
+    const earlier = readdirSync(backups);
     const failed = await this.runPod(change(this.pods.backup), { backups });
-    const [name] = readdirSync(backups);
+    const name = readdirSync(backups).find((one) => !earlier.includes(one));
     if (name === undefined) throw new Error(`no backup was made: ${JSON.stringify(failed)}`);
     this.lastSecond = JSON.parse(readFileSync(join(backups, name, 'manifest.json'), 'utf8')).seconds;
     return { failed, snapshot: digestOf(join(backups, name, 'snapshot.db')) };
+  }
+
+  /** The snapshots on the master, the oldest first. */
+  public localSnapshots(): readonly string[] {
+    return readdirSync(this.backups).map((name) => digestOf(join(this.backups, name, 'snapshot.db')));
   }
 
   /** Changes the data, and stores a copy as kvorum 0.4.0 did. */
@@ -136,8 +147,12 @@ export class BackedUpCluster {
     return this.runPod(this.pods.drill, {});
   }
 
+  private get deletes(): Deletes {
+    return this.program.deletes ?? (this.program.retention === undefined ? 'locks' : 'copies');
+  }
+
   private runPod(spec: PodSpec, volumes: PodOptions['volumes']) {
-    const { image: PATH, variables, tool } = this.storage;
+    const { image: PATH, tool } = this.storage;
     const pod = `etcd-backup-${Math.floor(Date.now() / 60_000) + this.runs++}-${randomUUID().slice(0, 5)}`;
     // Only the retention may expect a shell in rclone's image.
     const hasShell = (image: string) => !image.includes('rclone') || this.program.retention !== undefined;
@@ -147,7 +162,7 @@ export class BackedUpCluster {
         return name === tool ? join(PATH, tool) : programOf('3.6', name);
       },
       volumes,
-      env: { ...variables, PATH },
+      env: { ...this.storage.variables(this.deletes), PATH },
       fields: { 'status.hostIP': this.program.address!, 'metadata.name': pod },
     });
   }

@@ -6,28 +6,29 @@ import { join } from 'node:path';
 import type { IOffClusterCopy, Transport } from 'kvorum/etcd';
 
 import { copyFunctions } from '../../../lib/etcd/backup/copy-functions';
-import { etcdJudges } from '../../judges/etcd/etcd';
+import { judgesOfEtcd } from '../../judges/etcd/etcd';
 import { ApiServer, apiServerJudges } from '../../judges/kubernetes/apiserver';
+import { minioJudges } from '../../judges/minio';
 import { until } from '../../judges/run';
 import { describeConformance } from '../../judges/shared';
 import { BackedUpCluster, type Program } from './backed-up-cluster';
-import { CLIENTS, Storage, type StorageKind } from './storages';
+import { type Client, CLIENTS, Storage, type StorageKind } from './storages';
 
 const failure = (words: string) => ({ snapshot: undefined, stderr: expect.stringContaining(words) });
 
 describeConformance(
   'off-cluster copies',
-  { judges: [...etcdJudges, ...apiServerJudges, ...CLIENTS, 'busybox', 'curl'] },
+  { judges: [...judgesOfEtcd('3.6'), ...apiServerJudges, ...minioJudges, ...CLIENTS, 'busybox', 'curl'] },
   () => {
     let storage: Storage;
     const clusters: BackedUpCluster[] = [];
     afterEach(async () => {
       for (const cluster of clusters.splice(0)) await cluster.destroy();
-      await storage.programs.stop();
+      await storage.stop();
     });
 
-    function useStorage(kind: StorageKind): void {
-      beforeEach(() => (storage = new Storage(kind)).start());
+    function useStorage(kind: StorageKind, client?: Client): void {
+      beforeEach(() => (storage = new Storage(kind)).start(client));
     }
 
     async function create(program: Program = {}, identity?: string) {
@@ -59,11 +60,12 @@ describeConformance(
         await expectEveryFetch(cluster, second);
         cluster.edit({ restorePod: {} });
 
-        const files = storage.files();
+        const files = await storage.files();
         await expectEveryFetch(cluster, await cluster.backUp());
-        expect(storage.files()).toEqual(expect.arrayContaining(files));
+        expect(await storage.files()).toEqual(expect.arrayContaining(files));
         expect((await cluster.fetch('with the lock', '--owner', 'unknown')).snapshot).toBe(second.snapshot);
-        expect((await cluster.fetch('with the lock', '--list')).stdout).toContain(first.name);
+        const { stdout: list } = await cluster.fetch('with the lock', '--list');
+        expect([list.includes(first.name), list.includes(' latest')]).toEqual([true, kind === 'WebDAV']);
         expect((await cluster.fetch('with the lock', '--copy', first.name)).snapshot).toBe(first.snapshot);
       });
 
@@ -98,6 +100,38 @@ describeConformance(
         expect(await prod.fetchInPod('restore')).toMatchObject({ snapshot });
         prod.edit({ restorePod: { backupOwner: 'prod/typo' } });
         expect(await prod.fetchInPod('restore')).toEqual(failure('no complete copy fits'));
+      });
+    });
+
+    describe('of restic in a locked bucket', () => {
+      useStorage('restic on S3', 'restic-0.18');
+
+      it('need no right to delete, and retention then fails without waiting for its own lock', async () => {
+        const cluster = await create({ deletes: 'nothing' });
+        expect((await cluster.backUp()).failed).toBeUndefined();
+        cluster.edit({ retention: { keep: 1 } });
+        const { failed, snapshot } = await cluster.backUp();
+        expect(failed?.stderr).toContain('the copy is stored, but retention needs the right to delete');
+        expect(await cluster.fetch('with the lock')).toMatchObject({ snapshot });
+        expect(await cluster.fetchInPod('drill')).toMatchObject({ snapshot });
+      });
+    });
+
+    describe('of rclone in a locked bucket', () => {
+      useStorage('S3', 'rclone-1.73');
+
+      it('may be so large that they are uploaded in parts', async () => {
+        const cluster = await create();
+        const paths: string[] = [];
+        storage.bucket!.proxy.beforeUpload = async (path) => void paths.push(path);
+        const { failed, snapshot } = await cluster.backUp((pod) => ({
+          ...pod,
+          initContainers: pod.initContainers!.map((container) =>
+            container.name === 'copy-off-cluster' ? { ...container, args: ['--s3-upload-cutoff=8k'] } : container,
+          ),
+        }));
+        expect([failed, paths]).toEqual([undefined, expect.arrayContaining([expect.stringContaining('partNumber')])]);
+        expect(await cluster.fetch('with the lock')).toMatchObject({ snapshot });
       });
     });
 

@@ -1,5 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import {
+  chmodSync,
   copyFileSync,
   cpSync,
   existsSync,
@@ -285,31 +286,50 @@ describeConformance('the backup', { judges }, () => {
         expect(await runPod(podOf(backup))).toMatchObject({ container: 'prepare' });
         expect(backups()).toHaveLength(OLD.length);
       });
+    });
 
-      it('when the place off the cluster cannot be reached; the new backup is there', async () => {
-        await earlier(...OLD);
-        const offCluster = new ResticRepository(RESTIC);
-        const spec = podOf(manifestsOf(version, { offCluster })[0]);
-        expect(
-          await runPod(withEnv(spec, { RESTIC_REPOSITORY: '/proc/nonexistent', RESTIC_PASSWORD: 'x' })),
-        ).toMatchObject({
-          container: 'copy-off-cluster',
+    describe('with an off-cluster copy', () => {
+      if (!triesAll) return;
+      const resticPod = (RESTIC_REPOSITORY = join(folder, 'repository')) =>
+        withEnv(podOf(manifestsOf(version, { offCluster: new ResticRepository(RESTIC) })[0]), {
+          RESTIC_REPOSITORY,
+          RESTIC_PASSWORD: 'x',
         });
-        expect(backups()).toHaveLength(OLD.length + 1);
+      beforeEach(() => earlier(...OLD));
+
+      it('stores and prunes on the node, and then fails, if the storage cannot be reached', async () => {
+        expect(await runPod(resticPod('/proc/nonexistent'))).toMatchObject({ container: 'copy-off-cluster' });
+        expect(backups()).toEqual([`etcd-${OLD.at(-1)}`, expect.any(String)]);
       });
 
-      it('when the place off the cluster is full; the new backup is there', async () => {
-        await earlier(...OLD);
-        const spec = podOf(manifestsOf(version, { offCluster: new ResticRepository(RESTIC) })[0]);
-        const initContainers = spec.initContainers!.map((c) =>
-          c.name === 'copy-off-cluster' ? { ...c, fileLimit: 1 } : c,
-        );
-        const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'x' };
-        expect(await runPod(withEnv({ ...spec, initContainers }, repository))).toMatchObject({
-          container: 'copy-off-cluster',
+      it('makes the copy, and then fails, if nothing may be pruned', async () => {
+        lastManifest(folder, '"revision":"999"');
+        expect(await runPod(resticPod())).toMatchObject({
+          container: 'report',
+          stderr: expect.stringMatching(/^etcd-backup: the cluster has gone back/),
         });
+        expect(readdirSync(join(folder, 'repository/snapshots'))).toHaveLength(1);
         expect(backups()).toHaveLength(OLD.length + 1);
       });
+    });
+
+    once('goes on storing and pruning if an old backup cannot be removed, and each run names it', async () => {
+      await earlier(...OLD);
+      const stuck = `.incomplete-old-etcd-${OLD[1]}`;
+      chmodSync(join(folder, 'backups', `etcd-${OLD[1]}`), 0o500);
+      const spec = podOf(manifestsOf(version, { keep: 1 })[0]);
+      for (let day = 0; day < 2; day += 1) {
+        const before = backups();
+        expect(await runPod(spec)).toMatchObject({ container: 'prune', stderr: expect.stringContaining(stuck) });
+        expect(backups()).toEqual([stuck, expect.stringMatching(/^etcd-/)]);
+        expect(before).not.toContain(backups()[1]);
+        utimesSync(join(folder, 'backups', stuck), 0, 0);
+        const second = Math.floor(Date.now() / 1000);
+        await until('a new second has begun', () => Date.now() >= (second + 1) * 1000);
+      }
+      chmodSync(join(folder, 'backups', stuck), 0o700);
+      expect(await runPod(spec)).toBeUndefined();
+      expect(backups()).toHaveLength(1);
     });
 
     it('on the host network, does not expose the restored store to other clients', async () => {

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ResticRepository } from 'kvorum/etcd';
@@ -11,7 +11,7 @@ import { must, run, until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 
-describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] }, () => {
+describeConformance('a restic repository', { judges: ['restic', 'busybox', 'shellcheck'] }, () => {
   const repository = new ResticRepository({ image: 'restic/restic:0.14.0', secretName: 'r', retention: { keep: 1 } });
   let folder: string;
   let env: Readonly<Record<string, string>>;
@@ -20,7 +20,7 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
   beforeEach(() => {
     folder = newFolder();
     for (const name of ['bin', 'tmp', 'backups', 'restored']) mkdirSync(join(folder, name));
-    symlinkSync(judge('restic'), join(folder, 'bin/restic'));
+    for (const name of ['restic', 'busybox'] as const) symlinkSync(judge(name), join(folder, 'bin', name));
     writeFileSync(join(folder, 'backups/snapshot.db'), 'data');
     env = {
       ...{ RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'secret', HOME: join(folder, 'tmp') },
@@ -40,6 +40,7 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     const transport = { container: 'copy', volumeMounts: [], temporary: join(folder, 'tmp'), label: 'lab' };
     const [container] = repository[way]({
       ...transport,
+      cluster: 'prod',
       folder: join(folder, way === 'copyTo' ? 'backups' : 'restored'),
     });
     const variables = (container!.more as { readonly env: readonly { name: string; value?: string }[] }).env;
@@ -49,9 +50,13 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     return { command: container!.command, env: { ...own, ...env } };
   }
 
-  async function runs(way: 'copyTo' | 'fetchNewest' = 'copyTo') {
+  /** Its sleeps end at once. They are recorded, and may move the script's clock, but not restic's. */
+  async function runs(way: 'copyTo' | 'fetchNewest' = 'copyTo', minutesPerSleep = 0) {
     const { command, env: own } = containerOf(way);
-    const { code, stderr } = await run(command[0]!, command.slice(1), { env: own });
+    const clock = `slept=0
+      sleep() { slept=$((slept + ${minutesPerSleep * 60})) && echo "$1" >> ${folder}/sleeps; }
+      date() { if [ "$*" = +%s ]; then echo $(($(busybox date +%s) + slept)); else busybox date "$@"; fi; }`;
+    const { code, stderr } = await run(command[0]!, ['-c', `${clock}\n${command[2]}`], { env: own });
     return { code, stderr };
   }
 
@@ -61,23 +66,24 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
   }
 
   /** A backup of another cluster, which goes on until its input ends. */
-  async function otherBackup(): Promise<ChildProcess> {
+  async function otherBackup(TZ = 'UTC'): Promise<ChildProcess> {
     const other = spawn(judge('restic'), ['--no-cache', 'backup', '--stdin', '--host=other'], {
-      ...{ env, stdio: ['pipe', 'ignore', 'ignore'] },
+      ...{ env: { ...env, TZ }, stdio: ['pipe', 'ignore', 'ignore'] },
     });
     others.push(other);
     await until('it has its lock', () => locks().length > 0);
     return other;
   }
 
-  it('accepts the next run after a killed one', async () => {
+  it.each(['UTC', 'Asia/Kolkata', 'America/Lima'])('drops the lock of a killed run in %s after half an hour', async (zone) => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
-    const other = await otherBackup();
+    const other = await otherBackup(zone);
     const exit = once(other, 'exit');
     other.kill('SIGKILL');
     await exit;
     expect(locks()).toHaveLength(1);
-    expect(await runs()).toEqual({ code: 0, stderr: '' });
+    expect(await runs('copyTo', 18)).toEqual({ code: 0, stderr: '' });
+    expect(readFileSync(join(folder, 'sleeps'), 'utf8')).toBe('10\n10\n330\n');
     expect(locks()).toEqual([]);
     expect(await runs('fetchNewest')).toEqual({
       code: 0,
@@ -90,7 +96,8 @@ describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] },
     const other = await otherBackup();
     const exit = once(other, 'exit');
     const waiting = runs();
-    setTimeout(() => other.stdin!.end('the data of the other cluster'), 3000);
+    await until('it waits', () => existsSync(join(folder, 'sleeps')));
+    other.stdin!.end('the data of the other cluster');
     expect(await waiting).toEqual({ code: 0, stderr: '' });
     expect((await exit)[0]).toBe(0);
     const snapshots = JSON.parse(

@@ -28,6 +28,8 @@ interface Container {
   readonly volumeMounts?: readonly Mount[];
   /** Not of Kubernetes: the largest file that it can write here, in blocks of 512 bytes. */
   readonly fileLimit?: number;
+  /** Not of Kubernetes: whether it cannot see other processes here either. */
+  readonly hasOwnProcesses?: boolean;
 }
 
 export interface PodSpec {
@@ -151,9 +153,12 @@ export class PodRun {
     const program = this.options.program(container.image, first);
     if (program === undefined) throw new Error(`the image ${container.image} has no program ${first}`);
     if (container.fileLimit === undefined) {
-      return BARE === undefined
-        ? { program, args: rest, env }
-        : { program: BARE, args: [...NOTHING, program, ...rest], env };
+      const [command, ...args] = [
+        ...(container.hasOwnProcesses ? ['/usr/bin/unshare', '--map-current-user', '--pid', '--fork'] : []),
+        ...(BARE === undefined ? [] : [BARE, ...NOTHING]),
+        ...[program, ...rest],
+      ];
+      return { program: command!, args, env };
     }
     const limited = `ulimit -f ${container.fileLimit}; exec "$0" "$@"`;
     return { program: '/bin/sh', args: ['-c', limited, program, ...rest], env };
