@@ -163,7 +163,8 @@ const DEFAULTS = {
   suspend: false,
 } as const;
 
-type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name' | 'workSize'>>;
+type Filled = DeckhouseArchiveCopyProps &
+  Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name' | 'workSize'>>;
 
 const ARCHIVE = 'etcd-backup.tar.gz';
 const OUT = `${WORK.mountPath}/out`;

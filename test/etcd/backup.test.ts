@@ -79,7 +79,13 @@ describe('EtcdBackup', () => {
       { offCluster: rclone, encryption: new AgeEncryption(age) },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'store'],
-        ...['prune', 'copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-marker', 'copy-off-cluster-complete'],
+        ...[
+          'prune',
+          'copy-off-cluster-owner',
+          'copy-off-cluster',
+          'copy-off-cluster-marker',
+          'copy-off-cluster-complete',
+        ],
         'report',
       ],
     ],
@@ -91,7 +97,13 @@ describe('EtcdBackup', () => {
       },
       [
         ...['prepare', 'save', 'restore', 'serve', 'verify', 'encrypt', 'collect', 'encrypt-control-plane', 'store'],
-        ...['prune', 'copy-off-cluster-owner', 'copy-off-cluster', 'copy-off-cluster-marker', 'copy-off-cluster-complete'],
+        ...[
+          'prune',
+          'copy-off-cluster-owner',
+          'copy-off-cluster',
+          'copy-off-cluster-marker',
+          'copy-off-cluster-complete',
+        ],
         ...['remove-old-copies', 'report'],
       ],
     ],

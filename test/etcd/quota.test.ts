@@ -88,7 +88,9 @@ describe('Deckhouse', () => {
 
   it('follows maxDbSize, also after a patch', () => {
     const cluster = deckhouse({ etcd: { maxDbSize: 2 * GIB } });
-    const settings = cluster.node.findAll().find((one) => ApiObject.isApiObject(one) && one.name === 'control-plane-manager');
+    const settings = cluster.node
+      .findAll()
+      .find((one) => ApiObject.isApiObject(one) && one.name === 'control-plane-manager');
     ApiObject.of(settings!).addJsonPatch(JsonPatch.replace('/spec/settings/etcd/maxDbSize', 4 * GIB));
     expect(sizesIn(cluster)).toBe('20Gi 10Gi 20Gi');
   });

@@ -57,5 +57,9 @@ export function backupScript(step: BackupStep, { isExternal = false, isCopied = 
   const functions = [...FUNCTIONS[step], ...(asksMember ? [BASH.body('use_chosen_member')] : [])];
   const body = BASH.body(step, VALUES);
   const continues = step === 'prune' && isCopied;
-  return buildShellScript('etcd-backup', functions, continues ? BASH.body('prune_and_continue', { prune: body }) : body);
+  return buildShellScript(
+    'etcd-backup',
+    functions,
+    continues ? BASH.body('prune_and_continue', { prune: body }) : body,
+  );
 }

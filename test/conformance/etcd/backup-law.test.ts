@@ -200,7 +200,15 @@ const STORAGES = [
 const judges = [...judgesOfEtcd('3.6'), ...minioJudges, ...CLIENTS, 'busybox', 'curl'] as const;
 
 describeConformance('the backup law', { judges }, () => {
-  it.each(STORAGES.map(([kind, client, bucket], index) => ({ kind, client, bucket, index, title: [kind, bucket ?? []].flat().join(', ') })))(
+  it.each(
+    STORAGES.map(([kind, client, bucket], index) => ({
+      kind,
+      client,
+      bucket,
+      index,
+      title: [kind, bucket ?? []].flat().join(', '),
+    })),
+  )(
     'holds on $title, with $client',
     async ({ kind, client, bucket, index }) => {
       const random = randomNumbers(index);

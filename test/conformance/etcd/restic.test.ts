@@ -75,21 +75,24 @@ describeConformance('a restic repository', { judges: ['restic', 'busybox', 'shel
     return other;
   }
 
-  it.each(['UTC', 'Asia/Kolkata', 'America/Lima'])('drops the lock of a killed run in %s after half an hour', async (zone) => {
-    expect(await runs()).toEqual({ code: 0, stderr: '' });
-    const other = await otherBackup(zone);
-    const exit = once(other, 'exit');
-    other.kill('SIGKILL');
-    await exit;
-    expect(locks()).toHaveLength(1);
-    expect(await runs('copyTo', 18)).toEqual({ code: 0, stderr: '' });
-    expect(readFileSync(join(folder, 'sleeps'), 'utf8')).toBe('10\n10\n330\n');
-    expect(locks()).toEqual([]);
-    expect(await runs('fetchNewest')).toEqual({
-      code: 0,
-      stderr: expect.stringMatching(/^etcd-backup: fetching .*\n$/),
-    });
-  });
+  it.each(['UTC', 'Asia/Kolkata', 'America/Lima'])(
+    'drops the lock of a killed run in %s after half an hour',
+    async (zone) => {
+      expect(await runs()).toEqual({ code: 0, stderr: '' });
+      const other = await otherBackup(zone);
+      const exit = once(other, 'exit');
+      other.kill('SIGKILL');
+      await exit;
+      expect(locks()).toHaveLength(1);
+      expect(await runs('copyTo', 18)).toEqual({ code: 0, stderr: '' });
+      expect(readFileSync(join(folder, 'sleeps'), 'utf8')).toBe('10\n10\n330\n');
+      expect(locks()).toEqual([]);
+      expect(await runs('fetchNewest')).toEqual({
+        code: 0,
+        stderr: expect.stringMatching(/^etcd-backup: fetching .*\n$/),
+      });
+    },
+  );
 
   it("makes a run wait for another cluster's run, without removing its lock", async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });

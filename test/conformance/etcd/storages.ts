@@ -113,7 +113,13 @@ export class Storage {
   private async serveWebDav(): Promise<void> {
     const address = `127.0.0.1:${(await freePorts(1))[0]}`;
     this.webDavUrl = `http://${address}`;
-    this.programs.start('server', judge('rclone-1.73'), ['serve', 'webdav', this.root, `--addr=${address}`, '--config=']);
+    this.programs.start('server', judge('rclone-1.73'), [
+      'serve',
+      'webdav',
+      this.root,
+      `--addr=${address}`,
+      '--config=',
+    ]);
     await until('the storage answers', () => fetch(this.webDavUrl).then(Boolean, () => false));
   }
 }

@@ -60,7 +60,9 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
       metadata.ownerReferences = metadata.ownerReferences?.map((one: any) => ({ ...one, uid: owners.get(one.uid) }));
       if (idOf(items[i]) === 'Service/front') delete item.spec.clusterIP;
       const state = item.kind === 'PersistentVolumeClaim' || idOf(items[i]) === 'Job/migrate' ? status : undefined;
-      const json = JSON.stringify({ ...item, metadata, state }, (key, value) => (ASSIGNED.has(key) ? undefined : value));
+      const json = JSON.stringify({ ...item, metadata, state }, (key, value) =>
+        ASSIGNED.has(key) ? undefined : value,
+      );
       return [idOf(items[i]), JSON.parse(json.replace(/kube-api-access-\w+/g, 'token'))];
     });
     expect(new Set(entries.map(([id]) => id)).size).toBe(entries.length);
@@ -69,7 +71,10 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
 
   /** Controllers need a moment to create their Pods and endpoints. */
   async function expectOriginal(): Promise<void> {
-    await until('the Pods run', async () => (await get('pods')).items.length >= 4 && (await get('endpointslices')).items.length >= 4);
+    await until(
+      'the Pods run',
+      async () => (await get('pods')).items.length >= 4 && (await get('endpointslices')).items.length >= 4,
+    );
     expect(await describeNamespace()).toEqual(original);
   }
 
@@ -85,13 +90,21 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
     master = await LoneMaster.start();
     script = master.hosts.write('restore-objects', scriptOf(Operation.restoreObjects(), master.shape));
     await master.create(DATABASES);
-    await until('the kind is served', () => master.kubectl('get', 'databases').then(() => true, () => false));
+    await until('the kind is served', () =>
+      master.kubectl('get', 'databases').then(
+        () => true,
+        () => false,
+      ),
+    );
     await master.create('---\n{ apiVersion: v1, kind: Namespace, metadata: { name: shop, labels: { team: sales } } }');
     await until('it has its ServiceAccount', () => exists('serviceaccount/default'));
     await patch('serviceaccount/default', { imagePullSecrets: [{ name: 'registry' }] });
     await master.create(readFileSync(join(__dirname, 'restored-objects.yaml'), 'utf8'));
     const all = await master.kubectl('api-resources', '--namespaced', '--verbs=list,create', '-o', 'name');
-    kinds = all.split('\n').filter((kind) => /^(?!events)./.test(kind)).join();
+    kinds = all
+      .split('\n')
+      .filter((kind) => /^(?!events)./.test(kind))
+      .join();
 
     await until('the Pods exist', async () => (await get('pods')).items.length === 5);
     const { apiVersion, kind, metadata } = await get('database/orders');
@@ -128,17 +141,26 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
     await expectOriginal();
   });
 
-  for (const series of [0, 1, 2, 3]) itAtLength(`brings back draw ${series} of its objects, with KVORUM_SEED=${SEED}`, async () => {
-    const random = randomNumbers(series);
-    const objects = [
-      ...['database/orders', 'configmap/texts', 'service/db', 'service/bank', 'service/front', 'deployment/front'],
-      ...['job/migrate', 'job/import', 'pod/tool', 'resourcequota/limits', 'endpointslice/bank-by-hand'],
-    ];
-    await inShop('delete', '--cascade=foreground', objects[series]!, ...objects.filter((_, i) => i !== series && random(2) === 0));
-    await until('the claim is gone with its owners', async () => (await exists('database/orders')) === (await exists('pvc/data-db-0')));
-    expect(await restore('--kind', 'all')).toMatchObject({ code: 0 });
-    await expectOriginal();
-  });
+  for (const series of [0, 1, 2, 3])
+    itAtLength(`brings back draw ${series} of its objects, with KVORUM_SEED=${SEED}`, async () => {
+      const random = randomNumbers(series);
+      const objects = [
+        ...['database/orders', 'configmap/texts', 'service/db', 'service/bank', 'service/front', 'deployment/front'],
+        ...['job/migrate', 'job/import', 'pod/tool', 'resourcequota/limits', 'endpointslice/bank-by-hand'],
+      ];
+      await inShop(
+        'delete',
+        '--cascade=foreground',
+        objects[series]!,
+        ...objects.filter((_, i) => i !== series && random(2) === 0),
+      );
+      await until(
+        'the claim is gone with its owners',
+        async () => (await exists('database/orders')) === (await exists('pvc/data-db-0')),
+      );
+      expect(await restore('--kind', 'all')).toMatchObject({ code: 0 });
+      await expectOriginal();
+    });
 
   it('keeps later changes of other objects, but fails if the object that was asked for has one', async () => {
     snapshot = await master.saveSnapshot();
@@ -158,9 +180,13 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
   });
 
   it('names each difference, shows no secret, and leaves nothing on the master', async () => {
-    await master.create('---\n{ apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: { name: owner } }');
+    await master.create(
+      '---\n{ apiVersion: rbac.authorization.k8s.io/v1, kind: ClusterRole, metadata: { name: owner } }',
+    );
     const { apiVersion, kind, metadata } = await get('clusterrole/owner');
-    await patch('configmap/texts', { metadata: { ownerReferences: [{ apiVersion, kind, name: 'owner', uid: metadata.uid }] } });
+    await patch('configmap/texts', {
+      metadata: { ownerReferences: [{ apiVersion, kind, name: 'owner', uid: metadata.uid }] },
+    });
     await finishPod('tool');
     const before = snapshot;
     snapshot = await master.saveSnapshot();
@@ -185,7 +211,9 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
     expect((await master.hosts.shell('etcd-1', 'ls /var/lib/kvorum')).stdout).not.toContain('objects');
 
     // The volume's data is still there.
-    expect(await master.hosts.operate(script, ['--snapshot', before, '--kind', 'persistentvolumes'])).toMatchObject({ code: 0 });
+    expect(await master.hosts.operate(script, ['--snapshot', before, '--kind', 'persistentvolumes'])).toMatchObject({
+      code: 0,
+    });
     await inShop('wait', '--timeout=-1s', '--for=jsonpath={.status.phase}=Bound', 'pvc/data-db-0');
   });
 });

@@ -77,7 +77,8 @@ export class LoneMaster {
     const { disk, hosts } = this;
     prepareForApiServer(disk, 'administrator');
     for (const program of PROGRAMS) symlinkSync(judge(program), join(disk, 'opt/bin', program));
-    for (const end of ['crt', 'key']) symlinkSync(`peer.${end}`, join(disk, KUBERNETES, `pki/etcd/healthcheck-client.${end}`));
+    for (const end of ['crt', 'key'])
+      symlinkSync(`peer.${end}`, join(disk, KUBERNETES, `pki/etcd/healthcheck-client.${end}`));
     const config = {
       ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'x' },
       clusters: [{ name: 'x', cluster: { server: `https://${ADDRESS}:6443`, 'insecure-skip-tls-verify': true } }],
@@ -88,7 +89,10 @@ export class LoneMaster {
     const start = (program: string, flags: readonly string[]) =>
       hosts.shell(NAME, `systemd-run --quiet --collect --unit=${program} /opt/bin/${program} ${flags.join(' ')}`);
     const flags = apiServerFlags(NAME, [`https://${ADDRESS}:2379`]);
-    await start('kube-apiserver', flags.filter((flag) => !/admission|reconciler/.test(flag)));
+    await start(
+      'kube-apiserver',
+      flags.filter((flag) => !/admission|reconciler/.test(flag)),
+    );
     await until('the API server is ready', () => this.kubectl('get', '--raw=/readyz').then(Boolean, () => false));
     await start('kube-controller-manager', [
       ...[`--kubeconfig=${KUBERNETES}/admin.conf`, '--secure-port=0', '--leader-elect=false'],
