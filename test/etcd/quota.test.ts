@@ -53,8 +53,8 @@ test("a program's own backup follows the quota too, unless it has a size", () =>
 describe('ExistingKubeadm', () => {
   const existing = (props: object, etcd: object = {}) =>
     new MultiMasterCluster(app, 'prod', {
-      replicas: 3,
-      infrastructure: new ExistingHosts({ masters: MASTERS }),
+      replicas: 1,
+      infrastructure: new ExistingHosts({ masters: MASTERS.slice(0, 1) }),
       distribution: new ExistingKubeadm({ kubernetesVersion: KubernetesVersion.of('1.34.3'), toolImage, ...props }),
       etcd: { backup, ...etcd },
     });

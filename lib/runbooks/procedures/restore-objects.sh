@@ -138,7 +138,7 @@ create_objects() {
   if [ -z "$1" ]; then return; fi
   if [[ ${*:2} != *--dry-run* ]]; then cut -f 1 <<< "$1" | uniq >> "$objects_file.created"; fi
   if [[ $1 = *kubernetes.io/service-account-token* ]]; then
-    accounts=$(kube get serviceaccounts ${object_namespace:+--namespace="$object_namespace"} -o json | to_table)
+    accounts=$(kube get serviceaccounts --namespace="${object_namespace:-default}" -o json | to_table)
   fi
   query "$accounts" "$1" "$1" '
     table == 1 && $2 == ".metadata.uid" { accounts[text] = 1 }
@@ -248,7 +248,7 @@ do_link_objects() {
   if [ -n "$patches" ]; then to_json <<< "$patches" | kube apply --server-side --force-conflicts --field-manager=kvorum-restore -f -; fi
   for job in $finished_jobs; do
     rows=$(query "$job" "$created" 'table == 1 { job = $1 } table == 2 && $1 == job')
-    patch=(patch "$job" ${object_namespace:+--namespace="$object_namespace"} --type=merge)
+    patch=(patch "$job" --namespace="${object_namespace:-default}" --type=merge)
     kube "${patch[@]}" --subresource=status --patch="$(query "$rows" '$2 == "" || $2 ~ /^[.]status/' | to_json | tr -d '\n')"
     kube "${patch[@]}" --patch="{\"spec\":{\"suspend\":$(query "$rows" '$2 == ".spec.suspend" { print text }')}}"
   done
