@@ -51,7 +51,7 @@ spec:
                       "$current is stored, nothing is pruned, and the next run ends as usual"
                   fi
                   others=$(backups | grep -vxF "$current" | sort -r) || true
-                  kept=1
+                  kept=1 stuck=''
                   young=$(($(date -u +%s) - KEEP_DAYS * 86400))
                   for folder in $others; do
                     [ ! -f "$folder/keep" ] || continue
@@ -60,11 +60,12 @@ spec:
                     made=$(number seconds "$folder/manifest.json")
                     [ "$KEEP_DAYS" = 0 ] || [ "${made:-0}" -lt "$young" ] || continue
                     # Renamed first: a half-removed backup must not look like a whole one.
-                    gone=$BACKUPS/.incomplete-old-${folder##*/}
-                    mv "$folder" "$gone"
-                    rm -rf "$gone"
-                    echo "etcd-backup: pruned $folder"
+                    if mv "$folder" "$BACKUPS/.incomplete-old-${folder##*/}"; then echo "etcd-backup: pruning $folder"; else stuck="$stuck $folder"; fi
                   done
+                  for folder in "$BACKUPS"/.incomplete-old-* $(find "$BACKUPS" -maxdepth 1 -name '.incomplete-[0-9]*' -mmin +1440); do
+                    rm -rf "$folder" || stuck="$stuck $folder"
+                  done
+                  [ -z "$stuck" ] || fail "$current is stored, but these cannot be removed:$stuck"
               env:
                 - name: WORK
                   value: /scratch
@@ -125,8 +126,8 @@ spec:
                       fail "$2 KiB more in $1 would leave less than $3 % of the disk free"
                   }
                   mkdir -p "$WORK/out" "$WORK/tmp"
-                  # What a run has left that was ended in the middle. A younger one may still be at work.
-                  find "$BACKUPS" -maxdepth 1 -name '.incomplete-*' -mmin +1440 -exec rm -rf {} +
+                  # What a run has left that was ended in the middle. A younger one may still be at work. `prune` reports what cannot be removed.
+                  find "$BACKUPS" -maxdepth 1 -name '.incomplete-*' -mmin +1440 -exec rm -rf {} + || true
                   live /v3/maintenance/status '{}' "$WORK/status.json"
                   live /v3/cluster/member/list '{}' "$WORK/members.json"
                   bytes=$(number dbSize "$WORK/status.json")
