@@ -45,13 +45,13 @@ HOST
 # without_recreated TABLE: removes the objects that controllers create again, and those that only such objects own.
 without_recreated() {
   query "$1" "$1" '
-    function is_recreated(object,    i) {
-      if (!(object in recreated)) {
-        recreated[object] = 0
-        for (i = 1; i <= owner_count[object] && is_recreated(objects[owners[object, i]]); i++) continue
-        recreated[object] = i > 1 && i > owner_count[object]
+    function is_recreated(id,    i) {
+      if (!(id in recreated)) {
+        recreated[id] = 0
+        for (i = 1; i <= owner_count[id] && is_recreated(objects[owners[id, i]]); i++) continue
+        recreated[id] = i > 1 && i > owner_count[id]
       }
-      return recreated[object]
+      return recreated[id]
     }
     table == 2 { if (!is_recreated($1)) print; next }
     $2 == ".metadata.uid" { objects[text] = $1 }
@@ -67,14 +67,14 @@ without_recreated() {
 # create again: a claim empty, or a Secret with a new password. A new quota rejects everything until it has counted.
 in_creation_order() {
   query "$1" '
-    function rank(object,    i, below) {
-      if (object in ranks) return ranks[object]
-      ranks[object] = 3
-      for (i = 1; i <= dependent_count[uids[object]]; i++) {
-        below = rank(dependents[uids[object], i])
-        if (below >= ranks[object]) ranks[object] = below + 1
+    function rank(id,    i, below) {
+      if (id in ranks) return ranks[id]
+      ranks[id] = 3
+      for (i = 1; i <= dependent_count[uids[id]]; i++) {
+        below = rank(dependents[uids[id], i])
+        if (below >= ranks[id]) ranks[id] = below + 1
       }
-      return ranks[object]
+      return ranks[id]
     }
     !($1 in first) { first[$1] = count + 1; order[++objects] = $1 }
     { rows[++count] = $0; last[$1] = count }
@@ -261,12 +261,12 @@ list_differences() {
   wanted=$(to_table < "$objects_file")
   live=$(get_live "$wanted")
   query "$wanted" "$(without_assigned "$live")" "$live" "$object_name" '
-    function add(object, path) {
+    function add(id, path) {
       sub(/ownerReferences.*/, "ownerReferences", path)
-      if (has_new_token(object) && path ~ /^[.]data[.]|service-account[.]uid$/) return
-      if (!is_named[object, path]++) paths[object] = paths[object] " " path
+      if (has_new_token(id) && path ~ /^[.]data[.]|service-account[.]uid$/) return
+      if (!is_named[id, path]++) paths[id] = paths[id] " " path
     }
-    function has_new_token(object) { return accounts[1, object] != accounts[2, object] }
+    function has_new_token(id) { return accounts[1, id] != accounts[2, id] }
     table == 4 { has_name = 1 }
     table == 3 && $2 == ".metadata.deletionTimestamp" { is_deleting[$1] = 1 }
     table > 2 { next }
@@ -284,15 +284,15 @@ list_differences() {
         if (values[1, objects[i], field_paths[i]] "" != values[2, objects[i], field_paths[i]] "") add(objects[i], field_paths[i])
       }
       for (i = 1; i <= count; i++) {
-        object = order[i]
-        if (is_deleting[object]) print object " is being deleted"
-        else if (exists[2, object]) {
-          if (has_new_token(object)) print "note: " object " has a new token"
-          if (paths[object] == "") continue
-          if (uids[1, object] == uids[2, object] && !has_name) print "note: " object " was not deleted, and keeps its changes"
-          else print object " differs in" paths[object]
-        } else if (!has_finished[object]) print object " is missing"
-        else if (!expires[object]) print object " is missing: it had finished, and is not run again"
+        id = order[i]
+        if (is_deleting[id]) print id " is being deleted"
+        else if (exists[2, id]) {
+          if (has_new_token(id)) print "note: " id " has a new token"
+          if (paths[id] == "") continue
+          if (uids[1, id] == uids[2, id] && !has_name) print "note: " id " was not deleted, and keeps its changes"
+          else print id " differs in" paths[id]
+        } else if (!has_finished[id]) print id " is missing"
+        else if (!expires[id]) print id " is missing: it had finished, and is not run again"
       }
     }'
   list_claims "$(query "$live" "$live" 'table == 1 && $2 == ".status.phase" && text == "Bound" { is_bound[$1] = 1 } table == 2 && !is_bound[$1]')" |
