@@ -18,7 +18,7 @@ export interface Program extends Block {
 }
 
 const SHOWN = ['yaml', 'json', 'text'];
-const UNCHECKED = ['sh', 'yml', 'diff'];
+const UNCHECKED = ['sh', 'yml', 'jsonc', 'diff'];
 
 /** The fenced blocks of a page. A block in a list loses the indentation of its fence. */
 export function blocksOf(markdown: string): readonly Block[] {

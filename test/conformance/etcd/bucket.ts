@@ -8,7 +8,7 @@ import { StrictS3 } from '../../judges/strict-s3';
 
 const NAME = 'bucket';
 const MANUAL = readFileSync(join(__dirname, '../../../docs/constructs/etcd-backup-storage.md'), 'utf8');
-const [POLICY, FOR_RETENTION] = [...MANUAL.matchAll(/```json([^`]+)```/g)].map(([, text]) =>
+const [POLICY, FOR_RETENTION] = [...MANUAL.matchAll(/```jsonc([^`]+)```/g)].map(([, text]) =>
   JSON.parse(text!.replaceAll('etcd-backups', NAME)),
 );
 const WITHOUT_LOCKS = POLICY.Statement.slice(0, -1);

@@ -71,10 +71,13 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
 
   /** Controllers need a moment to create their Pods and endpoints. */
   async function expectOriginal(): Promise<void> {
-    await until(
-      'the Pods run',
-      async () => (await get('pods')).items.length >= 4 && (await get('endpointslices')).items.length >= 4,
+    const recreated = Object.keys(original).filter((id) =>
+      /\/.*-$|^Endpoints\/(db|front)|^Pod\/db|kube-root-ca/.test(id),
     );
+    await until('the controllers are done', async () => {
+      const now = await describeNamespace();
+      return recreated.every((id) => id in now);
+    });
     expect(await describeNamespace()).toEqual(original);
   }
 
