@@ -145,6 +145,8 @@ create_objects() {
     $2 == ".metadata.annotations.kubernetes.io/service-account.uid" && !(text in accounts) { has_stale_token[$1] = 1 }
     table == 2 && $2 == ".status" { has_finished[$1] = 1 }
     table < 3 || $2 ~ /^[.](status($|[.[])|metadata[.](uid|ownerReferences))/ { next }
+    # `kubectl create` would put the whole object there, and the next `kubectl apply` would remove what its manifest lacks.
+    $2 ~ /^[.]metadata[.]annotations[.]kubectl.*last-applied-configuration$/ { next }
     # Kubernetes would delete the token of a former ServiceAccount. Without one, it issues a new token.
     has_stale_token[$1] && $2 ~ /^[.]data|service-account[.]uid$/ { next }
     has_finished[$1] && $2 == ".spec.suspend" { $4 = "true" }
@@ -190,8 +192,9 @@ do_create_objects() {
   create_objects "$missing" create
 }
 
-# find_owner_patches CREATED LIVE: prints the table of the patches that give objects their owners again, as far as those exist.
-find_owner_patches() {
+# find_patches CREATED LIVE: prints the table of the patches that give objects their owners again, as far as those exist, and the
+# annotation of `kubectl apply`.
+find_patches() {
   local references owners
   # shellcheck disable=SC2016 # for awk
   references='
@@ -208,28 +211,29 @@ find_owner_patches() {
       printf "{\"apiVersion\":%s,\"kind\":%s,", values["apiVersion"], values["kind"]
       printf "\"metadata\":{\"name\":%s,\"namespace\":%s}}\n", values["name"], namespace == "" ? "\"\"" : namespace
     }')
-  if [ -z "$owners" ]; then return; fi
-  owners=$(kube get --ignore-not-found -o json -f - <<< "$owners" | to_table) || true
+  if [ -n "$owners" ]; then owners=$(kube get --ignore-not-found -o json -f - <<< "$owners" | to_table) || true; fi
   query "$owners" "$2" "$1" "$1" "$references"'
     table == 1 && $2 == ".metadata.uid" { uids[$1] = $4 }
-    table == 2 { exists[$1] = 1; if (field == "uid") is_owned[$1, $4] = 1 }
+    { is_applied = $2 == ".metadata.annotations.kubectl.kubernetes.io/last-applied-configuration" }
+    table == 2 { exists[$1] = 1; if (field == "uid") is_owned[$1, $4] = 1; if (is_applied) has_applied[$1] = 1 }
+    table == 3 && is_applied && exists[$1] && !has_applied[$1] { needs_patch[$1] = 1 }
     table == 3 && field == "uid" && (owner in uids) {
       new_uids[$1, at] = uids[owner]
       if (exists[$1] && !is_owned[$1, uids[owner]]) needs_patch[$1] = 1
     }
     table < 4 || !needs_patch[$1] { next }
     field == "uid" && (($1, at) in new_uids) { $4 = new_uids[$1, at] }
-    (($1, at) in new_uids) || $2 ~ /^([.](apiVersion|kind|metadata([.](name|namespace|ownerReferences))?))?$/'
+    is_applied || (($1, at) in new_uids) || $2 ~ /^([.](apiVersion|kind|metadata([.](name|namespace|annotations|ownerReferences))?))?$/'
 }
 
-# find_unfinished: sets `created` to the table of the created objects, `patches` to that of their missing owners, and `finished_jobs` to those
+# find_unfinished: sets `created` to the table of the created objects, `patches` to that of what they lack, and `finished_jobs` to those
 # that lack their status, or are still suspended for it.
 find_unfinished() {
   local live
   created=$(to_table < "$objects_file")
   created=$(query "$(cat "$objects_file.created")" "$created" 'table == 1 { is_created[$1] = 1 } table == 2 && is_created[$1]')
   live=$(get_live "$created")
-  patches=$(find_owner_patches "$created" "$live")
+  patches=$(find_patches "$created" "$live")
   finished_jobs=$(query "$(without_assigned "$live")" "$created" '
     $2 == ".spec.suspend" { is_suspended[table, $1] = text == "true" }
     table == 1 && $2 == ".status" { has_status[$1] = 1 }

@@ -14,7 +14,7 @@ import source from './restore-objects.sh';
 const BASH = new BashFile(`${table}\n${source}`);
 const SELECT = ['without_recreated', 'without_assigned', 'in_creation_order'];
 const CREATE = ['get_live', 'find_missing', 'create_objects', 'list_claims', 'describe_volume'];
-const LINK = ['get_live', 'without_assigned', 'find_owner_patches', 'find_unfinished'];
+const LINK = ['get_live', 'without_assigned', 'find_patches', 'find_unfinished'];
 const COMPARE = ['get_live', 'without_assigned', 'list_claims', 'describe_volume', 'list_differences'];
 const DELETE_CREATED = text(
   'run kubectl delete on the objects listed in `$objects_file.created`; if that file is empty, nothing was created',

@@ -102,7 +102,7 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
     await master.create('---\n{ apiVersion: v1, kind: Namespace, metadata: { name: shop, labels: { team: sales } } }');
     await until('it has its ServiceAccount', () => exists('serviceaccount/default'));
     await patch('serviceaccount/default', { imagePullSecrets: [{ name: 'registry' }] });
-    await master.create(readFileSync(join(__dirname, 'restored-objects.yaml'), 'utf8'));
+    await master.create(readFileSync(join(__dirname, 'restored-objects.yaml'), 'utf8'), '--save-config');
     const all = await master.kubectl('api-resources', '--namespaced', '--verbs=list,create', '-o', 'name');
     kinds = all
       .split('\n')
@@ -206,7 +206,7 @@ describeConformance('restore-objects', loneMasterNeeds, () => {
         'namespace/shop differs in .metadata.labels.team',
         'persistentvolumeclaim/data-db-0 lacks its volume disk, which no longer exists',
         'pod/tool is missing: it had finished, and is not run again',
-        'secret/password differs in .data.password .metadata.ownerReferences',
+        'secret/password differs in .data.password .metadata.annotations.kubectl.kubernetes.io/last-applied-configuration .metadata.ownerReferences',
         'serviceaccount/default differs in .imagePullSecrets[0].name',
       ],
     ]);

@@ -81,7 +81,8 @@ spec:
   selector: { matchLabels: { app: front } }
   template:
     metadata: { labels: { app: front } }
-    spec: { containers: [{ name: main, image: example.org/main:1 }] }
+    # A server-side apply would reject the repeated variable.
+    spec: { containers: [{ name: main, image: example.org/main:1, env: [{ name: A, value: x }, { name: A }] }] }
 ---
 apiVersion: batch/v1
 kind: Job

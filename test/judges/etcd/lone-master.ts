@@ -60,10 +60,10 @@ export class LoneMaster {
   }
 
   /** Creates objects from YAML. */
-  public async create(yaml: string): Promise<void> {
+  public async create(yaml: string, ...flags: readonly string[]): Promise<void> {
     const file = join(this.hosts.folder, `objects-${this.files++}.yaml`);
     writeFileSync(file, yaml);
-    await this.kubectl('create', '-f', file);
+    await this.kubectl('create', '-f', file, ...flags);
   }
 
   /** Saves a snapshot, and returns its path on the operator's machine. */
