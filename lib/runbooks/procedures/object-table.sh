@@ -56,13 +56,16 @@ query() {
 
 # get_live TABLE: prints the table of those objects that exist in the cluster.
 get_live() {
-  if [ -n "$1" ]; then to_json <<< "$1" | kube get --ignore-not-found --show-managed-fields -o json -f - | to_table; fi
+  local objects=$1
+  if [ -n "$objects" ]; then to_json <<< "$objects" | kube get --ignore-not-found --show-managed-fields -o json -f - | to_table; fi
 }
 
 # without_assigned TABLE: removes what the server has assigned. The UIDs stay, because they show who owns what. Only an object
 # that has finished its work keeps its status.
+# shellcheck disable=SC2016 # awk programs
 without_assigned() {
-  query "$1" "$1" '
+  local objects=$1
+  query "$objects" "$objects" '
     table == 1 {
       if ($2 ~ /fieldsV1[.]f:spec[.]f:(clusterIPs?|nodeName)$/ || $2 $4 == ".spec.clusterIP\"None\"") is_chosen[$1] = 1
       if ($2 $4 == ".spec.manualSelectortrue") is_chosen[$1] = 1

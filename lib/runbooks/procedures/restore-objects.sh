@@ -43,8 +43,10 @@ HOST
 }
 
 # without_recreated TABLE: removes the objects that controllers create again, and those that only such objects own.
+# shellcheck disable=SC2016 # awk programs
 without_recreated() {
-  query "$1" "$1" '
+  local objects=$1
+  query "$objects" "$objects" '
     function is_recreated(id,    i) {
       if (!(id in recreated)) {
         recreated[id] = 0
@@ -65,8 +67,10 @@ without_recreated() {
 
 # in_creation_order TABLE: what workloads need comes first. An owner comes after its dependents, which it would otherwise
 # create again: a claim empty, or a Secret with a new password. A new quota rejects everything until it has counted.
+# shellcheck disable=SC2016 # awk programs
 in_creation_order() {
-  query "$1" '
+  local objects=$1
+  query "$objects" '
     function rank(id,    i, below) {
       if (id in ranks) return ranks[id]
       ranks[id] = 3
@@ -122,6 +126,7 @@ HOST
 }
 
 # find_missing: prints the table of the objects to create. A Pod that has finished would run again.
+# shellcheck disable=SC2016 # awk programs
 find_missing() {
   local wanted live
   wanted=$(to_table < "$objects_file")
@@ -133,14 +138,15 @@ find_missing() {
 
 # create_objects TABLE KUBECTL_ARGUMENT...: creates objects without their owners, whose UIDs are new. A finished Job is suspended
 # until it has its status again. The list is written first, so that an interrupted run loses no name.
+# shellcheck disable=SC2016 # awk programs
 create_objects() {
-  local accounts=''
-  if [ -z "$1" ]; then return; fi
-  if [[ ${*:2} != *--dry-run* ]]; then cut -f 1 <<< "$1" | uniq >> "$objects_file.created"; fi
-  if [[ $1 = *kubernetes.io/service-account-token* ]]; then
+  local objects=$1 accounts=''
+  if [ -z "$objects" ]; then return; fi
+  if [[ ${*:2} != *--dry-run* ]]; then cut -f 1 <<< "$objects" | uniq >> "$objects_file.created"; fi
+  if [[ $objects = *kubernetes.io/service-account-token* ]]; then
     accounts=$(kube get serviceaccounts --namespace="${object_namespace:-default}" -o json | to_table)
   fi
-  query "$accounts" "$1" "$1" '
+  query "$accounts" "$objects" "$objects" '
     table == 1 && $2 == ".metadata.uid" { accounts[text] = 1 }
     $2 == ".metadata.annotations.kubernetes.io/service-account.uid" && !(text in accounts) { has_stale_token[$1] = 1 }
     table == 2 && $2 == ".status" { has_finished[$1] = 1 }
@@ -154,8 +160,10 @@ create_objects() {
 }
 
 # list_claims TABLE: prints the namespace, name and volume of each claim that has one.
+# shellcheck disable=SC2016 # awk programs
 list_claims() {
-  query "$1" '
+  local objects=$1
+  query "$objects" '
     $1 !~ /^persistentvolumeclaim\// { next }
     $2 == ".metadata.namespace" { namespace = text }
     $2 == ".spec.volumeName" { print namespace, substr($1, index($1, "/") + 1), text }'
@@ -163,7 +171,8 @@ list_claims() {
 
 # describe_volume NAME: prints its reclaim policy, its phase and its claim, or nothing if it does not exist.
 describe_volume() {
-  kube get persistentvolume "$1" --ignore-not-found < /dev/null \
+  local name=$1
+  kube get persistentvolume "$name" --ignore-not-found < /dev/null \
     -o 'jsonpath={.spec.persistentVolumeReclaimPolicy} {.status.phase} {.spec.claimRef.namespace}/{.spec.claimRef.name}'
 }
 
@@ -179,7 +188,9 @@ do_create_objects() {
   # @functions@
   missing=$(find_missing)
   # The dry run of other objects needs these. They are applied, because Kubernetes also creates the ServiceAccount default.
+  # shellcheck disable=SC2016 # awk programs
   create_objects "$(query "$missing" '$1 ~ /^(namespace|serviceaccount)\//')" apply --server-side --field-manager=kubectl-create
+  # shellcheck disable=SC2016 # awk programs
   missing=$(query "$missing" '$1 !~ /^(namespace|serviceaccount)\//')
   # A dry run first, so that one invalid object does not leave a partial restore.
   create_objects "$missing" create --dry-run=server
@@ -194,9 +205,9 @@ do_create_objects() {
 
 # find_patches CREATED LIVE: prints the table of the patches that give objects their owners again, as far as those exist, and the
 # annotation of `kubectl apply`.
+# shellcheck disable=SC2016 # awk programs
 find_patches() {
-  local references owners
-  # shellcheck disable=SC2016 # for awk
+  local created=$1 references owners
   references='
     $2 ~ /^[.]metadata[.]ownerReferences\[/ { at = $2; sub(/\].*/, "", at); field = substr($2, length(at) + 3) }
     $2 !~ /^[.]metadata[.]ownerReferences\[/ { at = field = "" }
@@ -204,7 +215,7 @@ find_patches() {
     field == "kind" { kind = tolower(text) }
     field == "name" { owner = kind group "/" text }'
   # An owner whose kind no longer exists is an error here, and a difference later.
-  owners=$(query "$1" "$references"'
+  owners=$(query "$created" "$references"'
     $2 == ".metadata.namespace" { namespace = $4 }
     field != "" { values[field] = $4 }
     field == "uid" && !is_listed[owner]++ {
@@ -212,7 +223,7 @@ find_patches() {
       printf "\"metadata\":{\"name\":%s,\"namespace\":%s}}\n", values["name"], namespace == "" ? "\"\"" : namespace
     }')
   if [ -n "$owners" ]; then owners=$(kube get --ignore-not-found -o json -f - <<< "$owners" | to_table) || true; fi
-  query "$owners" "$2" "$1" "$1" "$references"'
+  query "$owners" "$2" "$created" "$created" "$references"'
     table == 1 && $2 == ".metadata.uid" { uids[$1] = $4 }
     { is_applied = $2 == ".metadata.annotations.kubectl.kubernetes.io/last-applied-configuration" }
     table == 2 { exists[$1] = 1; if (field == "uid") is_owned[$1, $4] = 1; if (is_applied) has_applied[$1] = 1 }
@@ -228,6 +239,7 @@ find_patches() {
 
 # find_unfinished: sets `created` to the table of the created objects, `patches` to that of what they lack, and `finished_jobs` to those
 # that lack their status, or are still suspended for it.
+# shellcheck disable=SC2016 # awk programs
 find_unfinished() {
   local live
   created=$(to_table < "$objects_file")
@@ -250,6 +262,7 @@ do_link_objects() {
   # @functions@
   find_unfinished
   if [ -n "$patches" ]; then to_json <<< "$patches" | kube apply --server-side --force-conflicts --field-manager=kvorum-restore -f -; fi
+  # shellcheck disable=SC2016 # awk programs
   for job in $finished_jobs; do
     rows=$(query "$job" "$created" 'table == 1 { job = $1 } table == 2 && $1 == job')
     patch=(patch "$job" --namespace="${object_namespace:-default}" --type=merge)
@@ -260,6 +273,7 @@ do_link_objects() {
 
 # list_differences: prints a line for each object that is not as in the snapshot, with paths but no values. A line that starts with
 # "note: " is no failure.
+# shellcheck disable=SC2016 # awk programs
 list_differences() {
   local wanted live namespace claim volume state
   wanted=$(to_table < "$objects_file")

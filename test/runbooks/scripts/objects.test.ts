@@ -20,6 +20,14 @@ test("the snapshot's API server grants no more permissions than the cluster does
   expect(script).toMatch(/flag == --\* && ! \$flag =~ \^--\(.*\|authorization-\)/);
 });
 
+test('the document has the functions of the script unchanged, to paste', () => {
+  const document = planOf(Operation.restoreObjects(), kubeadmShape(3)).markdown();
+  const functions = document.match(/^(?!step)\w+\(\) \{\n[^]*?^\}$/gm)!;
+  expect(functions.length).toBeGreaterThan(10);
+  const asInScript = functions.map((text) => text.replace(/(?<!`)kubectl (?=get|"|patch)/g, 'kube '));
+  expect(asInScript.filter((text) => !script.includes(text))).toEqual([]);
+});
+
 test('without quorum the script changes nothing, and reports that in its exit code', async () => {
   for (const address of world.addresses) world.power(address, false);
   world.keep(`${BACKUPS}/etcd.db`, 'data');
