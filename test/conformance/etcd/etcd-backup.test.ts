@@ -485,6 +485,7 @@ describeConformance('the backup', { judges }, () => {
         await must('tar', ['-caf', name, 'backups'], { cwd: folder });
         await must(judge('age'), ['-r', recipient, '-o', `etcd/prod/copy/latest/${name}.age`, name], { cwd: folder });
       }
+      cpSync(join(folder, 'etcd/prod/copy/latest'), join(folder, 'etcd/prod/copy/by-hand'), { recursive: true });
       const { stdout, stderr } = await project.fetch('--identity', join(identity, 'identity'));
       expect(stderr).toContain('warning: some copies have no time');
       const archive = stdout.trimEnd();
@@ -652,7 +653,7 @@ describeConformance('the backup CronJobs', { judges: [...apiServerJudges, 'shell
       return [...initContainers, ...main];
     });
     const scripts = [...new Set(containers.filter((c) => c.command[0] === '/bin/sh').map((c) => c.command[2]!))];
-    expect(scripts).toHaveLength(13);
+    expect(scripts).toHaveLength(15);
     for (const script of scripts) expect(await podScriptFaults(script)).toEqual([]);
   });
 });
