@@ -130,7 +130,7 @@ describeConformance(
         configMap('kubelet-config', 'kubelet', ofKind('KubeletConfiguration')[0]),
         configMap('kube-proxy', 'config.conf', ofKind('KubeProxyConfiguration')[0]),
       );
-      expect(check('reader').err).toContain('Checked 6 documents in the cluster reader: 0 errors, 0 warnings');
+      expect(check('reader').err).toContain('Checked 7 documents in the cluster reader: 0 errors, 0 warnings');
       expect(check('reader', written).err).toContain('the cluster reader and 4 files: 0 errors, 0 warnings');
 
       const scheduler = { extraArgs: [{ name: 'bind-address', value: '0.0.0.0' }] };

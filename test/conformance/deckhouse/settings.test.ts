@@ -39,6 +39,8 @@ const STRICTER: readonly RegExp[] = [
   // The validator takes a list for a string that has a format.
   /^cert-manager KV1203 \S+([eE]mail|Account) /,
   /^cni-cilium KV1203 \S+nodePortAddresses\[/,
+  // An admission policy rejects these windows, and policies.test.ts compares them with it.
+  /^deckhouse KV3437 /,
   // The schema takes any string for a version.
   /^node-manager KV1206 \S+allowedKubernetesVersions\[/,
 ];
