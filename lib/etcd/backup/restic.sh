@@ -48,7 +48,7 @@ backup() {
 
 forget() {
   # The backup's own lock would block it.
-  ! grep -q 'error while unlocking' "$TMPDIR/why" || fail "the copy is stored, but retention needs the right to delete"
+  ! grep -q 'Remove(<lock/.*) failed' "$TMPDIR/why" || fail "the copy is stored, but retention needs the right to delete"
   set -- --keep-last="$KEEP"
   [ "$KEEP_DAYS" = 0 ] || set -- "$@" --keep-within="${KEEP_DAYS}d"
   in_turn forget --prune --tag=etcd-backup --host="$host" --group-by=host "$@"

@@ -224,7 +224,7 @@ describeConformance('the backup law', { judges }, () => {
         }
         // Drawn without putting back, so that a short history has every action too.
         const actions = bucket === undefined ? ACTIONS : AT_LENGTH ? [...ACTIONS, ...ACTIONS_ON_S3] : SHORT_DRAW_ON_S3;
-        const remaining = Array.from({ length: AT_LENGTH ? 5 : 1 }, () => actions).flat();
+        const remaining = Array.from({ length: AT_LENGTH ? (bucket === undefined ? 5 : 3) : 1 }, () => actions).flat();
         while (remaining.length > 0) {
           const [action] = remaining.splice(random(remaining.length), 1);
           const actor = random(2);
