@@ -6,7 +6,7 @@ import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 import { inSequence } from '../../support/steps';
 import { KVORUM } from '../infrastructures/project';
-import { CloudProject } from './cloud-project';
+import { CloudProject, IN_ZONES_A_B_D } from './cloud-project';
 
 jest.setTimeout(1_800_000);
 
@@ -96,7 +96,7 @@ describeConformance('apply.sh in the fake cloud', fakeCloudNeeds, () => {
   });
 
   step('--check works before the network has the subnet of a new zone', async () => {
-    const other = await project.clone('zone', ["'ru-central1-d'", "'ru-central1-b'"]);
+    const other = await project.clone('zone', ...IN_ZONES_A_B_D);
     const { output, changes } = await other.apply('--check');
     expect(output).toMatch(/yandex_vpc_subnet\.\S+ will be created/);
     expect([changes, other.machines]).toEqual([[], listMachines()]);

@@ -4,7 +4,7 @@ import { describeConformance } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 import { inSequence } from '../../support/steps';
 import { KVORUM } from '../infrastructures/project';
-import { CloudProject } from './cloud-project';
+import { CloudProject, IN_ZONES_A_B_D } from './cloud-project';
 
 jest.setTimeout(1_800_000);
 
@@ -36,11 +36,7 @@ describeConformance('the targets of load balancers', fakeCloudNeeds, () => {
         home,
         ['replicas: 3', 'replicas: 1'],
         ['count: 3', `${BALANCER}, count: 1`],
-        ['publicApi: true,', "$& zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'],"],
-        [
-          'MultiMasterCluster(app,',
-          "MultiMasterCluster((require('kvorum').Findings.of(app).acknowledge('KV7115', 'the fake accepts machines'), app),",
-        ],
+        ...IN_ZONES_A_B_D,
       );
     });
     afterAll(async () => {
