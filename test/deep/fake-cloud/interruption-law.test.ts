@@ -84,7 +84,7 @@ describeConformance('apply.sh in the fake cloud', fakeCloudNeeds, () => {
     step('gives a master that is gone a new machine with the same etcd disk', async () => {
       const { secondaryDisks } = machine('master-0');
       await cloud.deleteInstance('prod-master-0');
-      expect(await apply()).toEqual(['Create Instance prod-master-0', 'Update TargetGroup prod-api']);
+      expect((await apply()).toSorted()).toEqual(['Create Instance prod-master-0', 'Update TargetGroup prod-api']);
       expect(machine('master-0').secondaryDisks).toEqual(secondaryDisks);
       await expectFinished();
     });

@@ -820,7 +820,8 @@ prod-master-2 yandex_compute_instance.master_2 yandex_compute_instance prod-mast
 prod-workers yandex_compute_instance.worker_0 yandex_compute_instance prod-worker-0 ${self.id}
 prod-workers yandex_compute_instance.worker_1 yandex_compute_instance prod-worker-1 ${self.id}
 prod-workers yandex_compute_instance.worker_2 yandex_compute_instance prod-worker-2 ${self.id}'
-# Exists from the start of an apply until its success. It lists the resources that the apply creates, and that did not exist before.
+# Exists from the start of an apply until its success. It lists the resources that the apply updates, and those that it creates
+# and that did not exist before.
 unfinished=kvorum-unfinished.txt
 lookup_file=kvorum_lookup.tf
 # The stacks in which prepare_stack has found a tainted resource.
@@ -862,7 +863,8 @@ note_creations() {
   [ -z "$strays" ] || fail "the cloud already has these resources, but the state of $id does not:"$'\n'"$strays"$'\n'"Nothing was" \
     "changed in $id. If an interrupted run in another checkout has created them, run: $0 --import $id"$'\n'"If they belong to" \
     'another cluster, give this one another name or folder. Delete what a former cluster or a retired master has left'
-  echo "$creations" >> "$folder/$id/$unfinished"
+  # An update gives a security rule a new ID.
+  printf '%s\n' "$creations" "$(list_changes '"update"' | cut -d '"' -f 1)" >> "$folder/$id/$unfinished"
 }
 
 # recover_stack: makes the state of the current stack match what an interrupted run has done in the cloud. It deletes nothing there.
