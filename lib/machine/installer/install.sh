@@ -342,6 +342,7 @@ main() {
   install_packages
   warn_about_former_packages
   warn_about_former_modules
+  warn_about_former_parameters
   put_files
   warn_about_former_hostname
   warn_about_missing_podman

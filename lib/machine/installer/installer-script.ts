@@ -60,6 +60,7 @@ export function renderInstaller(
     bashArray('enabled_units', unitNames(true)),
     bashArray('disabled_units', unitNames(false)),
     bashArray('modules', files.flatMap(listKernelModules)),
+    bashArray('parameters', files.flatMap(listKernelParameters)),
     ...imageArchives.map(({ unit, store, archives }) =>
       ['add_archives', unit, store, ...archives].map(quoteBashWord).join(' '),
     ),
@@ -96,6 +97,10 @@ export function renderInstaller(
 
 function listKernelModules({ path, contents }: ButaneFile): readonly string[] {
   return path.startsWith('/etc/modules-load.d/') ? (contents?.inline?.match(/^\w\S*/gm) ?? []) : [];
+}
+
+function listKernelParameters({ path, contents }: ButaneFile): readonly string[] {
+  return path.startsWith('/etc/sysctl.d/') ? (contents?.inline?.match(/(?<=^ *)[a-z][^\s=*]*(?= *=)/gm) ?? []) : [];
 }
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {

@@ -85,7 +85,7 @@ migrate_parameters() {
     # The kernel does not have the values of a pending file yet.
     ! has_changed "$file\$" || continue
     for name in $(parameter_names "$file" | without_saved_parameters); do echo "$name" >> "$SYSTEM_PARAMETERS"; done
-  done < <(grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED")
+  done < <(installed_parameter_files)
 }
 
 # Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.

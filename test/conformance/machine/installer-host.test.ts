@@ -559,10 +559,9 @@ describeConformance("the installer's kernel parameters", {}, () => {
     install('vm.a');
     shell('rm var/lib/kvorum/system-parameters');
     expect(install('vm.a', 'vm.b')).toBe('');
-    expect(install().split('\n')).toEqual([
-      'warning: vm.a has left the program, but keeps its value until the next boot',
-      'writes vm.b=former',
-    ]);
+    const warning = 'warning: the kernel parameter vm.a has left the program, but keeps its value until the next boot';
+    expect(onHost([], `${MOCKS}; main diff`).stderr).toBe(`${warning}\n`);
+    expect(install()).toBe(`${warning}\nwrites vm.b=former`);
   });
 });
 

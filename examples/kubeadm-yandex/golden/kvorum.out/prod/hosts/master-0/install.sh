@@ -132,6 +132,8 @@ readonly SYSTEM_PARAMETERS=/var/lib/kvorum/system-parameters
 # parameter_names FILE...
 parameter_names() { sed -nE 's/^ *([a-z][^ =*]*) *=.*/\1/p' "$@" 2> /dev/null || true; }
 
+installed_parameter_files() { grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED"; }
+
 without_saved_parameters() { grep -vxFf <(cut -d = -f 1 "$SYSTEM_PARAMETERS" 2> /dev/null) || true; }
 
 # save_system_parameters FILE: call it before the file is loaded.
@@ -142,6 +144,8 @@ save_system_parameters() {
   done
 }
 
+warn_about_parameter() { warn "the kernel parameter $1 has left the program, but keeps its value until the next boot"; }
+
 # Puts back the parameters that no file sets any more.
 restore_system_parameters() {
   local names line
@@ -150,8 +154,8 @@ restore_system_parameters() {
   while IFS= read -r line; do
     if grep -qxF -- "${line%%=*}" <<< "$names"; then
       printf '%s\n' "$line"
-    elif [[ $line != *=* ]] || ! sysctl --quiet --write "$line" >&2; then
-      warn "${line%%=*} has left the program, but keeps its value until the next boot"
+    elif [[ $line = *=* ]]; then
+      sysctl --quiet --write "$line" >&2 || warn_about_parameter "${line%%=*}"
     fi
   done < "$SYSTEM_PARAMETERS" > "$SYSTEM_PARAMETERS.new"
   mv "$SYSTEM_PARAMETERS.new" "$SYSTEM_PARAMETERS"
@@ -187,6 +191,18 @@ warn_about_former_modules() {
         warn "the kernel module $name has left the program, but stays loaded until the next boot. To unload it, run: modprobe --remove $name"
     done < <(grep -s '^\w' "$file")
   done < <(grep -s '^/etc/modules-load\.d/.*\.conf$' "$INSTALLED")
+}
+
+# Names the parameters whose former values are unknown. Call it before the files are replaced.
+warn_about_former_parameters() {
+  local file name saved
+  saved=$(parameter_names "$SYSTEM_PARAMETERS")
+  while read -r file; do
+    is_selected "$file" || continue
+    for name in $(parameter_names "$file"); do
+      matches "$name" "${parameters[@]}" || grep -qxF -- "$name" <<< "$saved" || warn_about_parameter "$name"
+    done
+  done < <(installed_parameter_files)
 }
 
 # Other software may need a package by now.
@@ -457,7 +473,7 @@ migrate_parameters() {
     # The kernel does not have the values of a pending file yet.
     ! has_changed "$file\$" || continue
     for name in $(parameter_names "$file" | without_saved_parameters); do echo "$name" >> "$SYSTEM_PARAMETERS"; done
-  done < <(grep -as '^/etc/sysctl\.d/.*\.conf$' "$INSTALLED")
+  done < <(installed_parameter_files)
 }
 
 # Converts what was read, so that `diff` and `install` see the same. The functions that save it write nothing for `diff`.
@@ -473,6 +489,7 @@ packages=(systemd-timesyncd haproxy containerd containernetworking-plugins ca-ce
 enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service chrony.service haproxy.service containerd.service kvorum-approve-kubelets.timer kvorum-renew-certificates.timer kvorum-join.service)
 disabled_units=()
 modules=(overlay br_netfilter)
+parameters=(net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables)
 
 # shellcheck disable=SC2016,SC1003 # file contents and password hashes are quoted text
 choose_alternatives() {
@@ -2645,6 +2662,7 @@ main() {
   install_packages
   warn_about_former_packages
   warn_about_former_modules
+  warn_about_former_parameters
   put_files
   warn_about_former_hostname
   warn_about_missing_podman
