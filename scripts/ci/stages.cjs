@@ -67,6 +67,7 @@ const REAL_PROGRAMS = [
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
   'conformance/etcd/(etcd-backup|backup-law)',
+  'conformance/runbooks/restore-objects-law',
   'conformance/cli/(identity|node-counts|live-selectors|migrated-cloud|lost-in-cloud|destroy|two-teams-neighbors|newer-release|helm-charts|changed-secrets)',
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/(terraform-(apply|workers|masters)|state-lock)',
