@@ -20,7 +20,7 @@ type Edits = readonly (readonly [from: string | RegExp, to: string])[];
 
 /** Zones other than the default ones. Only the real cloud accepts no new machines in b. */
 export const IN_ZONES_A_B_D: Edits = [
-  ['publicApi: true,', "$& zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'],"],
+  ['publicApi: true,', "publicApi: true, zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'],"],
   [
     'MultiMasterCluster(app,',
     "MultiMasterCluster((require('kvorum').Findings.of(app).acknowledge('KV7115', 'a fake'), app),",

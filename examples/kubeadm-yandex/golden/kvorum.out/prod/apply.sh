@@ -869,16 +869,19 @@ note_creations() {
 
 # recover_stack: makes the state of the current stack match what an interrupted run has done in the cloud. It deletes nothing there.
 recover_stack() {
-  local resource
+  local resource tainted
   [[ -e $folder/$id/$unfinished || "$tainted_stacks " = *" $id "* || -n $imports || $(list_saved_machines) =~ \ (stopped|$BUSY)\  ]] || return 0
   resources=$(read_state "$id") || fail "the state of $id cannot be read"
+  tainted=$(list_tainted)
   # Terraform would replace what it has stopped waiting for. That may have started since, and have data.
-  for resource in $(list_tainted); do
+  for resource in $tainted; do
     in_locked_stack "$id" untaint -no-color "$resource" > /dev/null || fail "$resource cannot be untainted in $id"
     echo "An earlier run has not seen the creation of $resource finish. It is kept."
   done
   import_strays
   wait_for_operations
+  # The state has only the ID of what was tainted, and a plan without changes would not save the rest.
+  [ -z "$tainted" ] || in_locked_stack "$id" apply -input=false -no-color -refresh-only -auto-approve > /dev/null || fail "$id cannot be refreshed"
   rm -f "$folder/$id/$unfinished"
   if [[ $mode = apply && -z $replace$erase ]]; then finish_restarts; fi
 }
