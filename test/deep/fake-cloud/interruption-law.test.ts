@@ -25,7 +25,9 @@ describeConformance('apply.sh in the fake cloud', fakeCloudNeeds, () => {
     async function apply(words?: string): Promise<readonly string[]> {
       const start = cloud.world.journal.length;
       const interrupted = await applyWithInterruptions(cloud, project, how, words);
-      const done = cloud.world.journal.slice(start).filter((entry) => !entry.startsWith('FAILED '));
+      // After a timeout, the same run goes on with the group's next rule, while the cloud is still busy with the first.
+      const unsuccessful = how === 'a timeout' ? 'REFUSED UpdateRules ' : 'FAILED ';
+      const done = cloud.world.journal.slice(start).filter((entry) => !entry.startsWith(unsuccessful));
       expect(new Set(done)).toEqual(interrupted);
       return done;
     }
