@@ -92,9 +92,9 @@ describeConformance('the targets of load balancers', fakeCloudNeeds, () => {
       await project.synth(["'ru-central1-b', 'ru-central1-d'", "'ru-central1-d', 'ru-central1-e'"]);
       await project.apply('--only prod-network');
       await cloud.stopInstance('prod-master-1');
-      for (const host of ['master-1', 'worker-1']) {
+      for (const [host, zone] of Object.entries({ 'master-1': 'ru-central1-e', 'worker-1': 'ru-central1-d' })) {
         await project.apply(`--replace ${host}`);
-        expect(cloud.world.find('Instance', `prod-${host}`).zoneId).toBe('ru-central1-e');
+        expect(cloud.world.find('Instance', `prod-${host}`).zoneId).toBe(zone);
         expectTargets('prod-api', ['master-0', 'master-1', 'master-2']);
         expectTargets('prod-workers', ['worker-0', 'worker-1']);
       }
