@@ -157,12 +157,16 @@ describeConformance('a cluster in a cloud whose masters do not answer', restoreN
   ])('with an only master that is %s, after an interrupted %s, first applies %j', async (status, step, ran) => {
     toy.edit({ replicas: 1 });
     toy.write('machines.txt', `master master-0 id-0 ${ADDRESSES[0]} - ${status} s\n`);
-    expect(await toy.kvorum('accept --adopt', env)).toMatchObject({ code: 0 });
+    for (const line of ['apply --dry-run', 'accept --adopt']) {
+      expect(await toy.kvorum(line, env)).toMatchObject({ code: 0 });
+    }
     toy.edit({ cores: 8 });
     toy.write('kvorum.out/toy/apply.journal', `todo ${step}\n`);
-    await expectStopped(toy.kvorum('apply', env), ran.length > 0 ? 'add --yes' : 'nothing was changed');
+    const listStacks = () => toy.ran().filter((one) => one.startsWith('toy-'));
+    expect([(await toy.kvorum('apply', env)).code, listStacks()]).toEqual([1, []]);
     // This master stays silent, so the checks that follow stop the run.
-    await expectStopped(toy.kvorum('apply --yes', env), 'nothing was changed', ran);
+    expect([(await toy.kvorum('apply --yes', env)).code, listStacks()]).toEqual([1, ran]);
+    expect(toy.read('given-apply')).toContain('--list-changes');
   });
 
   test('is destroyed only if the lock shows that the machines are its own', async () => {
