@@ -266,7 +266,12 @@ describe('each field of an object', () => {
 
     function bodies(count: number): [fc.Arbitrary<unknown>, fc.Arbitrary<unknown>] {
       const body = fitting({ type: 'object', fields: table.fields }, { release, texts: { ...TEXTS, name: text } });
-      return Array.from({ length: count }, () => body) as [fc.Arbitrary<unknown>, fc.Arbitrary<unknown>];
+      // Random subjects are almost never valid.
+      const valid = body.map((one) => {
+        const subjects = one.spec?.subjects?.map(({ name }) => ({ kind: 'Group', name }));
+        return subjects === undefined ? one : { ...one, spec: { ...one.spec, subjects } };
+      });
+      return Array.from({ length: count }, () => valid) as [fc.Arbitrary<unknown>, fc.Arbitrary<unknown>];
     }
   });
 });
