@@ -1,6 +1,5 @@
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { entriesOf } from '../machine/config/config-entries';
-import { listRestartableServices } from '../machine/installer/restarts';
 import type { ConfiguredHost } from '../roles/plans';
 import type { OutputDigests } from './output-digests';
 
@@ -26,6 +25,5 @@ export function recordedMachines(
 
 /** The services that an installer restarts on any of the hosts. */
 export function recordedServices(machines: readonly ConfiguredHost[]): readonly string[] {
-  const installed = machines.filter(({ config }) => config.os.setup === 'installer');
-  return [...new Set(installed.flatMap(({ config }) => listRestartableServices(config.toButane())))].sort();
+  return [...new Set(machines.flatMap(({ config }) => config._listRestartableServices()))].sort();
 }

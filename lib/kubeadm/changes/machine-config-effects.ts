@@ -5,8 +5,7 @@ import { entryDigest } from '../../changes/rows/machine-configs';
 import { LOCKSMITH } from '../../machine/config/system-traits';
 import { listRestarts } from '../../machine/installer/restarts';
 import { ZINCATI_FILE } from '../../machine/parts/update-reboots';
-import { JOIN_FILES, JOIN_UNITS, KUBELET_FLAGS, PATCHES } from '../facts/paths';
-import { SWAP_PATCH } from '../hosts/kubelet-parts';
+import { JOIN_FILES, JOIN_UNITS, KUBELET_FLAGS, PATCHES, SWAP_PATCH } from '../facts/paths';
 
 /** A cluster's record has this field if `apply.sh` sets up its hosts. The string is stored in locks. */
 export const INSTALLER_FIELD = 'kubeadm installer';

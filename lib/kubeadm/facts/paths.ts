@@ -14,6 +14,8 @@ export const SIGNING_CA_FILE = `${SEEDS}/signing/ca.crt`;
 export const DISCOVERY_FILE = `${FOLDER}/discovery.conf`;
 /** A host's patches to its kubelet configuration. */
 export const PATCHES = `${FOLDER}/patches`;
+/** The patch that lets the kubelet start on a host with swap. The patch with the program's settings sorts after it. */
+export const SWAP_PATCH = `${PATCHES}/kubeletconfiguration-os+merge.json`;
 /** The program's values of the labels that a starting kubelet restores on its Node. */
 export const KUBELET_LABELS = `${FOLDER}/kubelet-labels`;
 /** The program's flags for the kubelet, one a line. A host update copies them into kubeadm's file. */

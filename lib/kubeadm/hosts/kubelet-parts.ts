@@ -12,13 +12,10 @@ import { labelsOf } from '../configuration/node-configuration';
 import { CLUSTER } from '../facts/codes/cluster';
 import { CHANGED_BY_KUBELET, KUBELET_PARAMETERS } from '../facts/kernel-parameters';
 import { RESTORED_LABELS } from '../facts/node-labels';
-import { KUBELET_FLAGS, KUBELET_LABELS, PATCHES, SIGNING_CA_FILE } from '../facts/paths';
+import { KUBELET_FLAGS, KUBELET_LABELS, PATCHES, SIGNING_CA_FILE, SWAP_PATCH } from '../facts/paths';
 import type { KubeadmProps } from '../props/kubeadm-props';
 
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: KUBELET_PARAMETERS });
-
-/** The patch that lets the kubelet start on a host with swap. The patch with the program's settings sorts after it. */
-export const SWAP_PATCH = `${PATCHES}/kubeletconfiguration-os+merge.json`;
 
 /** Swap can appear long after the join: from /etc/fstab, from a partition's GPT type, or as zram after an update. */
 const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({

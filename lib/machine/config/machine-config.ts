@@ -24,6 +24,7 @@ import { NODE_NAME_PATTERN } from '../entries/patterns';
 import { validateUrl } from '../entries/remote-content';
 import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
+import { listRestartableServices } from '../installer/installer-script';
 import { validateForInstaller } from '../installer/validate';
 import { LastTranspiled } from './last-transpiled';
 import type { PartRecorder } from '../entries/recorder';
@@ -159,6 +160,15 @@ export class MachineConfig extends Construct implements IMachine {
   /** The Butane config as data, for tests and other programs. It contains placeholders for secrets. */
   public toButane(): ButaneConfig {
     return this.output().shownConfig();
+  }
+
+  /**
+   * The services that the machine's installer restarts if their files change. Empty if it has no installer.
+   *
+   * @internal
+   */
+  public _listRestartableServices(): readonly string[] {
+    return this.os.setup === 'installer' ? listRestartableServices(this.toButane()) : [];
   }
 
   /**

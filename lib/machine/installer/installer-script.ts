@@ -17,12 +17,10 @@ import listedDownloads from './listed-downloads.sh';
 import login from './login.sh';
 import migrateState from './migrate-state.sh';
 import originals from './originals.sh';
+import { CA_DIRECTORY } from './paths';
 import quadlets from './quadlets.sh';
 import type { Alternative, InstallerProxy, PrivatePaths, RequestedDownload } from './requests';
 import { readRequests } from './requests';
-
-/** Where Debian and Ubuntu look for additional CA certificates. */
-export const CA_DIRECTORY = '/usr/local/share/ca-certificates';
 
 /** The prefix of binary file contents. */
 export const BASE64_URL = 'data:;base64,';
@@ -95,12 +93,21 @@ export function renderInstaller(
     .replace('# @config@', () => lines.join('\n'));
 }
 
+/** The names of the services that the installer restarts if their files change, without `.service`. */
+export function listRestartableServices({ storage, systemd }: ButaneConfig): readonly string[] {
+  const loaders = readRequests(storage?.files ?? []).imageArchives.map(({ unit }) => unit);
+  return (systemd?.units ?? [])
+    .filter(({ name, enabled, mask }) => enabled === true && mask !== true && !loaders.includes(name))
+    .flatMap(({ name }) => /^(.+)\.service$/.exec(name)?.[1] ?? []);
+}
+
 function listKernelModules({ path, contents }: ButaneFile): readonly string[] {
   return path.startsWith('/etc/modules-load.d/') ? (contents?.inline?.match(/^\w\S*/gm) ?? []) : [];
 }
 
 function listKernelParameters({ path, contents }: ButaneFile): readonly string[] {
-  return path.startsWith('/etc/sysctl.d/') ? (contents?.inline?.match(/(?<=^ *)[a-z][^\s=*]*(?= *=)/gm) ?? []) : [];
+  const lines = path.startsWith('/etc/sysctl.d/') ? (contents?.inline?.split('\n') ?? []) : [];
+  return lines.flatMap((line) => /^ *([a-z][^ =*]*) *=/.exec(line)?.[1] ?? []);
 }
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {

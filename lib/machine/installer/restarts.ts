@@ -1,7 +1,5 @@
 /** Which services the installer restarts for a change. `start_units` in install.sh has the same rules, and a test compares them. */
-import type { ButaneConfig } from '../butane/config';
-import { CA_DIRECTORY } from './installer-script';
-import { readRequests } from './requests';
+import { CA_DIRECTORY } from './paths';
 
 const QUADLET = /^\/etc\/containers\/systemd\/([^/]*[^/@])\.(?:container|kube)$/;
 const TIME_SETTINGS = /^\/etc\/(?:chrony\/|systemd\/timesyncd\.conf)/;
@@ -10,14 +8,6 @@ const RUNTIMES = ['containerd', 'crio'];
 
 /** The host decides which of its time services runs. */
 export const TIME_SERVICE = 'the time service';
-
-/** The names of the services that the installer restarts if their files change, without `.service`. */
-export function listRestartableServices({ storage, systemd }: ButaneConfig): readonly string[] {
-  const loaders = readRequests(storage?.files ?? []).imageArchives.map(({ unit }) => unit);
-  return (systemd?.units ?? [])
-    .filter(({ name, enabled, mask }) => enabled === true && mask !== true && !loaders.includes(name))
-    .flatMap(({ name }) => /^(.+)\.service$/.exec(name)?.[1] ?? []);
-}
 
 /**
  * The services that the installer restarts or reloads on a host.

@@ -5,7 +5,7 @@ import { extractCertificates, isCertificates } from '../../core/values/certifica
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
-import { CA_DIRECTORY } from '../installer/installer-script';
+import { CA_DIRECTORY } from '../installer/paths';
 import { requestPackages } from '../installer/requests';
 
 /** Props of `TrustedCa`. */
