@@ -67,6 +67,8 @@ judges=(
   "manifest-reader go_source           k8s.io/apimachinery v0.34.4 test/judges/manifest-reader"
   "module-settings go_source           github.com/flant/addon-operator v1.17.9 test/judges/module-settings"
   "terraform       path_only           1.11"
+  "terraform-1.15  conda_file          terraform 1.15.5 bin/terraform"
+  "tofu            conda_file          opentofu 1.11.5 bin/tofu"
   "terraform-provider go_source        github.com/hashicorp/terraform-plugin-go v0.31.0 test/judges/terraform-provider"
   "shellcheck      path_or_debian      shellcheck"
   "curl            path_or_debian      curl"
@@ -175,8 +177,6 @@ on_request=(
   "ctr-2           go_command         $CONTAINERD v2.3.9 $CONTAINERD/cmd/ctr $CONTAINERD/version.Version"
   "ignition-image  disk_image          test/judges/hypervisors/build-image.sh"
   "cloud-image     disk_image          test/judges/hypervisors/build-cloud-image.sh"
-  "terraform-1.15  conda_file          terraform 1.15.5 bin/terraform"
-  "tofu            conda_file          opentofu 1.11.5 bin/tofu"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
   "fake-cloud      go_module          test/judges/fake-cloud"
 )
