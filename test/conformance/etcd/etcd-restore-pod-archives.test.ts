@@ -231,6 +231,7 @@ describeConformance('the restore Pod with other sources', { judges: apiServerJud
     ];
     const api = await ApiServer.start();
     try {
+      await api.createNamespace('recovery');
       for (const source of sources) {
         const manifest = Yaml.stringify(restoreManifest('3.6', source));
         expect(await api.createDryRun(manifest)).toMatchObject({ accepted: true, stderr: '' });

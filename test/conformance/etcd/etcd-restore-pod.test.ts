@@ -112,6 +112,7 @@ describeConformance('the restore Pod, validated by the API server', { judges: ap
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();
+    await api.createNamespace('recovery');
   });
   afterAll(() => api.stop());
 
