@@ -10,7 +10,6 @@ import { must, until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { onlySteps } from '../../runbooks/scripts/only-steps';
 import { StubHosts } from '../../runbooks/scripts/stub-hosts';
-import { freshFolder } from '../../support/folders';
 import { silentStderr } from '../../support/stderr';
 import { mustKubectl, useRealKubectl } from './real-kubectl';
 
@@ -22,6 +21,8 @@ kind: ClusterConfiguration
 kubernetesVersion: v1.34.3
 imageRepository: mirror.example.org:5000/k8s
 `;
+/** What the installer has left on the master, and the accepted settings use. */
+const INSTALLED = ['etc/kubernetes/audit/policy.yaml', 'etc/kvorum/pki/signing/ca.crt', 'etc/kvorum/patches/.keep'];
 const SETTINGS = /^(file-|configuration|settings-)/;
 
 function program(version: string, props: Partial<KubeadmProps> = {}): Program {
@@ -35,7 +36,6 @@ function program(version: string, props: Partial<KubeadmProps> = {}): Program {
 }
 
 describeConformance('control plane manifests', { judges: [...apiServerJudges, 'kubeadm-1.34'] }, () => {
-  const folder = freshFolder();
   silentStderr();
   let server: ApiServer;
   let world: StubHosts;
@@ -53,7 +53,8 @@ describeConformance('control plane manifests', { judges: [...apiServerJudges, 'k
   function runbook(name: string, steps: RegExp, accepted: Program, wanted: Program): string {
     world.keep(`${name}/.keep`, '');
     const { app } = changed(wanted, adopted(accepted, world.path(name)));
-    return onlySteps(outputOf(app, `lab/runbooks/${name}.sh`), steps).replaceAll('/etc/kvorum/patches', folder());
+    const script = onlySteps(outputOf(app, `lab/runbooks/${name}.sh`), steps);
+    return script.replaceAll('/etc/kvorum', world.path(`disks/${ADDRESS}/etc/kvorum`));
   }
   const upgrade = (steps: RegExp): string => runbook('upgrade-kubernetes', steps, program('1.33.4'), program('1.34.3'));
   const withPendingFlag = (name: string, steps: RegExp): string =>
@@ -102,6 +103,7 @@ describeConformance('control plane manifests', { judges: [...apiServerJudges, 'k
 localAPIEndpoint: {advertiseAddress: ${ADDRESS}}\nnodeRegistration: {name: master01, criSocket: "unix:///none"}\n`,
     );
     world.write(ADDRESS, `${MANIFESTS}/.keep`);
+    for (const path of INSTALLED) world.write(ADDRESS, path);
     const env = { KUBEADM_INIT_DRYRUN_DIR: world.path(`disks/${ADDRESS}/${MANIFESTS}`) };
     for (const phase of ['control-plane all', 'etcd local']) {
       await must(
