@@ -23,6 +23,7 @@ import type * as Explain from './commands/explain';
 import type * as Graph from './commands/graph';
 import type * as Ignition from './commands/ignition';
 import type * as Import from './commands/import';
+import type * as ImportModules from './commands/import-modules';
 import type * as Init from './commands/init';
 import type * as Kubeconfig from './commands/kubeconfig';
 import type * as Plan from './commands/plan';
@@ -43,6 +44,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   init: () => (require('./commands/init') as typeof Init).init,
   check: () => (require('./commands/check') as typeof Check).check,
   import: () => (require('./commands/import') as typeof Import).importCluster,
+  'import-modules': () => (require('./commands/import-modules') as typeof ImportModules).importModules,
   explain: () => (require('./commands/explain') as typeof Explain).explain,
   plan: () => (require('./commands/plan') as typeof Plan).plan,
   apply: () => (require('./commands/apply') as typeof Apply).apply,

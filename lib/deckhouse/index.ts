@@ -41,6 +41,9 @@ export type {
   DeckhouseSettingsProps,
   UserAuthnProps,
 } from './modules/platform-modules';
+export { TypedModuleConfig } from './modules/typed-module-config';
+export type { ModuleDefinition, TypedModuleConfigProps } from './modules/typed-module-config';
+export type { ModuleSchema } from './settings/module-schema';
 export { NodeGroupBase } from './nodes/node-group-options';
 export type { NodeGroupOptions } from './nodes/node-group-options';
 export { NodeSshAccess } from './nodes/node-ssh-access';

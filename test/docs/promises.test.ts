@@ -61,6 +61,7 @@ it('the library loads no module that opens connections or starts processes', () 
     ...['node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path', 'node:path/posix'],
     ...[
       'node:events',
+      'node:querystring',
       'node:stream',
       'node:timers/promises',
       'node:url',
@@ -103,6 +104,8 @@ it('the library loads no module that opens connections or starts processes', () 
       ...startProcesses.map((path) => `${path}: node:child_process`),
       ...usePorts.map((path) => `${path}: node:net`),
       `${PROXY}: node:http`,
+      // It could download a `$ref`, but never gets one.
+      'tools/modules/render-module.ts: json-schema-to-typescript',
     ].sort(),
   );
 });

@@ -63,7 +63,7 @@ describe('the packed package', () => {
     expect(readdirSync(join(root, 'docs')).sort()).toEqual(readdirSync(join(checkout, 'docs')).sort());
     const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { dependencies: object };
     expect(Object.keys(dependencies)).toEqual([
-      ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'ignore', 'ipaddr.js'],
+      ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'ignore', 'ipaddr.js', 'json-schema-to-typescript'],
     ]);
   });
 

@@ -241,6 +241,30 @@ export const COMMANDS = {
       json,
     },
   },
+  'import-modules': {
+    positionals: '[FILE | DIR | -]...',
+    completes: 'files',
+    summary: 'generate typed constructs for Deckhouse modules, from their schemas or from a cluster',
+    details:
+      "FILE is a module's openapi/config-values.yaml, a copy named MODULE.config-values.yaml, or has ModuleSettingsDefinitions. " +
+      'DIR is searched for such schemas; - reads standard input. Each module gets one TypeScript file, which you commit. ' +
+      'The command replaces only files that it has written.',
+    options: {
+      context: {
+        type: 'string',
+        value: 'NAME',
+        description: 'read the modules of the cluster of this context, with kubectl get',
+      },
+      module: {
+        type: 'string',
+        short: 'm',
+        value: 'NAME',
+        multiple: true,
+        description: 'only this module; can be repeated (default: all)',
+      },
+      output: { type: 'string', short: 'o', value: 'DIR', description: 'the folder to write to (default imports)' },
+    },
+  },
   explain: {
     positionals: '[CODE...]',
     summary: 'explain a code such as KV3101, and how to fix it; without a code, list all',
