@@ -73,6 +73,9 @@ export interface ApiServerAudit {
 // Characters that need no quoting in any file that will hold the path; no empty, `.` or `..` part.
 const PATH = /^(\/(?!\.{1,2}(\/|$))[A-Za-z0-9._-]+)+$/;
 
+/** How much of the log is kept by default: days, files and megabytes. */
+export const LOG_RETENTION = { maxAge: 30, maxBackups: 10, maxSize: 100 } as const;
+
 /**
  * The file, arguments and volumes that an API server needs for a policy.
  *
@@ -82,9 +85,9 @@ export function apiServerAudit(content: string, options: ApiServerAuditOptions):
   const {
     policyPath = '/etc/kubernetes/audit/policy.yaml',
     logPath = '/var/log/kubernetes/audit/audit.log',
-    maxAge = 30,
-    maxBackups = 10,
-    maxSize = 100,
+    maxAge = LOG_RETENTION.maxAge,
+    maxBackups = LOG_RETENTION.maxBackups,
+    maxSize = LOG_RETENTION.maxSize,
   } = options;
   checkPath('policyPath', policyPath);
   const toFile = logPath !== '-';

@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
+import { isStack } from '../app/synth/construct-index';
 import type { AuditPolicy } from '../audit/policy';
 import { pathOf } from '../core/construct-path';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
@@ -21,6 +22,7 @@ import { ROLES } from '../roles/codes';
 import { ExistingHosts } from '../roles/existing-hosts';
 import type { ConfiguredHost, EndpointPlan, HostPlan } from '../roles/plans';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
+import { membersOf } from '../topology/cluster-mark';
 import type { ClusterStep } from '../topology/cluster-step';
 import { recordSteps, stepsOf } from '../topology/cluster-step';
 import { TOPOLOGY } from '../topology/codes';
@@ -164,6 +166,15 @@ export class MultiMasterCluster extends Chart {
         allowed: 'distribution: new Deckhouse(...)',
       }),
     );
+  }
+
+  /**
+   * The cluster's Terraform stacks, in the order in which they are applied; empty if it has none. They are children of
+   * the app, so `node.findAll()` and aspects on the cluster do not reach them. Each is a `TerraformStack`: the type is
+   * wider because cdktf is optional.
+   */
+  public get stacks(): readonly Construct[] {
+    return membersOf(this).filter(isStack);
   }
 
   /** What to do with the output, in order. The report contains these steps. They depend on the objects added so far. */

@@ -15,6 +15,8 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan } from '../roles/plans';
 import type { ClusterChoice, DistributionInput, IDistribution } from '../roles/roles';
+import type { SettingsSource } from '../roles/settings';
+import { readSettings } from '../roles/settings';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -26,6 +28,8 @@ import type * as Runbooks from './cluster-runbooks';
 import { DECKHOUSE } from './codes';
 import { DeckhouseCluster } from './deckhouse-cluster';
 import type { DeckhouseProps } from './deckhouse-props';
+import type { DeckhouseClusterSettings } from './deckhouse-settings';
+import { deckhouseSettings } from './deckhouse-settings';
 import { installSteps } from './dhctl/install-steps';
 import { GIVEN_PROPS } from './given-props';
 import { OBJECT_NAME } from './kinds/kind';
@@ -76,6 +80,7 @@ export class Deckhouse implements IDistribution {
   public readonly hostGroups = true;
   private readonly props: DeckhouseProps;
   private bound: DeckhouseCluster | undefined;
+  private settingsSource: SettingsSource<DeckhouseClusterSettings>;
 
   /**
    * @throws KV3001 if the release is not a DeckhouseRelease, KV1201 and KV1203 for props that are unknown or of the
@@ -112,6 +117,16 @@ export class Deckhouse implements IDistribution {
     );
   }
 
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets. They are read from the
+   * objects as they are at that moment, with their patches.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): DeckhouseClusterSettings {
+    return readSettings(this, this.settingsSource);
+  }
+
   /** Deckhouse makes its own backups, which have only a schedule and a folder. The other options are for their copies. */
   public conflicts({ etcd, turnedOff = [] }: ClusterChoice): readonly FindingDetails[] {
     const allowed = ['schedule', 'hostPath', 'offCluster', ...(etcd?.backup?.offCluster ? COPY_OPTIONS : [])];
@@ -140,6 +155,7 @@ export class Deckhouse implements IDistribution {
     const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
+    this.settingsSource = () => deckhouseSettings(context, this.cluster, input);
     setEtcdQuota(context.chart, () => archiveSettingsOf(context.chart).etcdQuota);
     const backup = input.etcd?.backup;
     if (backup?.offCluster !== undefined) loadBackup().addOffClusterBackup(context.chart, backup.offCluster, backup);

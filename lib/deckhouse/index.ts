@@ -2,6 +2,7 @@
 export { Cni } from './modules/cni';
 export { Deckhouse } from './deckhouse';
 export type { DeckhouseProps } from './deckhouse-props';
+export type { DeckhouseClusterSettings } from './deckhouse-settings';
 export { DeckhouseCluster } from './deckhouse-cluster';
 export type { AddNodeGroupOptions } from './nodes/add-node-group';
 export type { InstallOptions } from './dhctl/install-options';
@@ -11,6 +12,7 @@ export { ExistingObjects } from './existing-objects';
 export type { DhctlNodeGroup, DhctlProviderPlan, IDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
 export { DhctlCloud } from './dhctl/dhctl-cloud';
 export type { DhctlCloudProps } from './dhctl/dhctl-cloud';
+export type { DhctlCloudSettings, DhctlGroupSettings, DhctlYandexCloudSettings } from './dhctl/cloud-settings';
 export { DhctlYandexCloud } from './dhctl/dhctl-yandex-cloud';
 export type { DhctlYandexCloudProps, YandexArbiter, YandexMasters } from './dhctl/dhctl-yandex-cloud';
 

@@ -8,6 +8,8 @@ export type {
   KubeadmProps,
   NodeFailure,
 } from './props/kubeadm-props';
+export type { AuditLogSettings, KubeadmSettings } from './configuration/kubeadm-settings';
+export type { ExistingKubeadmSettings } from './existing/settings';
 export type { CoreDnsOptions } from './props/core-dns';
 export type { KubeProxyOptions } from './props/kube-proxy';
 export type { OidcOptions } from './props/oidc';

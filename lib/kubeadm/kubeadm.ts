@@ -11,6 +11,8 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan, HostParts } from '../roles/plans';
 import type { DistributionInput, IDistribution } from '../roles/roles';
+import type { SettingsSource } from '../roles/settings';
+import { readSettings } from '../roles/settings';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -40,6 +42,8 @@ import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { addEtcdBackup } from './configuration/etcd-backup';
 import { etcdQuota } from './configuration/etcd-flags';
+import type { KubeadmSettings } from './configuration/kubeadm-settings';
+import { kubeadmSettings } from './configuration/kubeadm-settings';
 import { CA_FILE } from './facts/paths';
 import { balancerMirrorParts } from './hosts/balancer-mirrors';
 import { balancerFiles, withVerifiableCa } from './hosts/balancers';
@@ -101,12 +105,23 @@ export class Kubeadm implements IDistribution {
   /** Hosts get the options of their groups. */
   public readonly hostGroups = true;
   private readonly props: KubeadmProps;
+  private settingsSource: SettingsSource<KubeadmSettings>;
 
   /**
    * @throws KV12xx for invalid props.
    */
   public constructor(props: KubeadmProps) {
     this.props = checkProps('', KUBEADM_PROPS, props);
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets. They include changes that
+   * still wait for a runbook.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): KubeadmSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /**
@@ -121,6 +136,7 @@ export class Kubeadm implements IDistribution {
     const controlPlane = controlPlaneOf(wanted);
     throwIfProblems(context.chart, validateCluster(wanted, controlPlane));
     reportCluster(context.chart, wanted, controlPlane, context.deployed !== undefined);
+    this.settingsSource = () => kubeadmSettings(wanted);
     const plan = this.nextPlanOf(context, input, wanted);
     const backup = addEtcdBackup(context.chart, plan.input, plan.props);
     if (backup !== undefined && input.etcd?.backup === undefined) markDefaultBackup(context.chart, backup);

@@ -9,3 +9,4 @@ export type {
   LibvirtNodeOptions,
   LibvirtPool,
 } from './libvirt-hosts-props';
+export type { LibvirtHostsSettings, LibvirtMachineSettings } from './libvirt-settings';

@@ -16,6 +16,8 @@ import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { MachineChanges } from '../roles/machine-changes';
 import type { HostPlan, MachineInput, MachinePlan, PlannedHost } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
+import type { SettingsSource } from '../roles/settings';
+import { readSettings } from '../roles/settings';
 import { safeClusterName } from '../topology/cluster-name';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
@@ -28,6 +30,8 @@ import { renderDomainXml } from './domain-xml';
 import { containerDisk, guestParts, INTERFACE } from './guest-parts';
 import type { LibvirtHostsProps, LibvirtNodeOptions, Settings } from './libvirt-hosts-props';
 import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
+import type { LibvirtHostsSettings } from './libvirt-settings';
+import { libvirtSettings } from './libvirt-settings';
 import { changeMachines } from './runbooks/change-machines';
 import { applyScript, lockedMacs, machineTable } from './scripts/apply';
 import { renderHypervisorScript } from './scripts/prepare-hypervisor';
@@ -47,12 +51,22 @@ export class LibvirtHosts implements IInfrastructure {
   /** `libvirt`. */
   public readonly name = 'libvirt';
   private readonly props: LibvirtHostsProps;
+  private settingsSource: SettingsSource<LibvirtHostsSettings>;
   /** The configs of the machines that boot with cloud-init. */
   private seeded: readonly MachineConfig[] = [];
 
   /** @throws KV12xx for invalid props, KV7503 to KV7507 for sizes, addresses and hypervisors that cannot work. */
   public constructor(props: LibvirtHostsProps) {
     this.props = checkProps('', LIBVIRT_HOSTS, props, (given) => [...validateProps(given)]);
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): LibvirtHostsSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /** Rejects Deckhouse, which writes no machine configs. */
@@ -76,6 +90,7 @@ export class LibvirtHosts implements IInfrastructure {
     checkMasterCount(context, settings.masters.addresses.length, problems);
     for (const { type, details } of validateDomain(settings, domains, context.deployed)) problems.add(type, details);
     problems.throwAll();
+    this.settingsSource = () => libvirtSettings(settings, domains);
     const platform = settings.os.setup === 'ignition' ? ({ platform: 'qemu' } as const) : {};
     const hosts = domains.map((domain): PlannedHost => ({
       name: domain.host,

@@ -128,4 +128,12 @@ export const ROLES = {
     fix: 'correct the name, or remove the entry',
     source: 'kvorum',
   }),
+  noSettingsYet: defineFinding('roles', {
+    code: 'KV2215',
+    level: 'error',
+    title: 'the settings of a strategy were read before it was passed to a cluster',
+    explanation: "Some defaults depend on the cluster's name, its hosts and its lock.",
+    fix: 'create the MultiMasterCluster first, then read the settings',
+    source: 'kvorum',
+  }),
 } as const;

@@ -18,8 +18,12 @@ import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostProbl
 import { checkAccess } from './check-ssh-access';
 import type { ClusterContext } from './cluster-context';
 import type { ExistingHostsProps, ExistingWorker } from './existing-hosts-props';
+import type { ExistingHostsSettings } from './existing-hosts-settings';
+import { existingHostsSettings } from './existing-hosts-settings';
 import type { HostMachine, HostPlan, MachinePlan, PlannedHost } from './plans';
 import type { IInfrastructure } from './roles';
+import type { SettingsSource } from './settings';
+import { readSettings } from './settings';
 
 /** Existing machines: bare metal, or virtual machines that kvorum does not manage. */
 export class ExistingHosts implements IInfrastructure {
@@ -27,8 +31,18 @@ export class ExistingHosts implements IInfrastructure {
   public readonly name = 'existing hosts';
   /** The machines already exist. */
   public readonly createsMachines: boolean = false;
+  private settingsSource: SettingsSource<ExistingHostsSettings>;
 
   public constructor(private readonly props: ExistingHostsProps) {}
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): ExistingHostsSettings {
+    return readSettings(this, this.settingsSource);
+  }
 
   /**
    * Returns the hosts of the program.
@@ -62,6 +76,7 @@ export class ExistingHosts implements IInfrastructure {
     }
     problems.throwAll();
     warnOfSharedZones(context, [...masterHosts, ...arbiters]);
+    this.settingsSource = () => existingHostsSettings(hosts);
     return {
       hosts,
       ...(ssh !== undefined && { ssh }),

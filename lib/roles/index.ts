@@ -19,3 +19,5 @@ export type {
 } from './plans';
 export type { ClusterChoice, DistributionInput, IApiEndpoint, IDistribution, IInfrastructure } from './roles';
 export type { ExtenderService, SchedulerExtender } from './scheduler-extender';
+export type { DistributionSettings } from './distribution-settings';
+export type { ExistingHostsSettings, HostSettings } from './existing-hosts-settings';

@@ -127,6 +127,7 @@ export type {
   YandexMasters,
   YandexWorkers,
 } from './yandex-cloud-props';
+export type { YandexCloudSettings, YandexMachineSettings } from './yandex-cloud-settings';
 export { YandexNetwork } from './network/yandex-network';
 export type { ExistingNetwork, ExistingSubnet, IYandexNetwork, YandexNetworkProps } from './network/yandex-network';
 export { YandexSubnet } from './network/yandex-subnet';

@@ -192,7 +192,7 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
 
 /** Runs the checks of a machine that involve more than one prop. */
 export function validateMachine(props: YandexMachineProps & YandexSavings): readonly Diagnostic[] {
-  const { cluster, host, subnet, address, platform = 'standard-v3' } = props;
+  const { cluster, host, subnet, address, platform = PLATFORM } = props;
   const name = `${cluster}-${host}`;
   const size = sizeProblem(platform, props);
   return [
@@ -223,6 +223,12 @@ export function validateMachine(props: YandexMachineProps & YandexSavings): read
 
 /** The default boot disk size, in GB. */
 export const BOOT_DISK_SIZE = 50;
+
+/** The default platform. */
+export const PLATFORM: YandexPlatform = 'standard-v3';
+
+/** The default type of all disks. */
+export const DISK_TYPE: MachineDisk = 'network-ssd';
 
 /** The suffix of the etcd disk's name. */
 export const ETCD = '-etcd';

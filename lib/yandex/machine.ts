@@ -7,7 +7,7 @@ import { ComputeInstance } from './bindings/compute/compute-instance';
 import type { ComputeInstanceSecondaryDisk } from './bindings/compute/compute-instance-disks';
 import { checkZone } from './full-zone';
 import type { YandexMachineProps, YandexSavings } from './machine-props';
-import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
+import { ANY_ADDRESS, BOOT_DISK_SIZE, DISK_TYPE, PLATFORM } from './machine-props';
 
 /** The metadata service issues no token. */
 const CLOSED = 2;
@@ -36,14 +36,14 @@ export function makeMachine(
     name: `${cluster}-${host}`,
     hostname: props.hostname ?? host,
     zone: subnet.zone,
-    platformId: props.platform ?? 'standard-v3',
+    platformId: props.platform ?? PLATFORM,
     resources: { cores: props.cores, memory: props.memory, coreFraction: props.coreFraction },
     schedulingPolicy: preemptible === undefined ? undefined : { preemptible },
     bootDisk: {
       initializeParams: {
         imageId: props.imageId,
         size: props.bootDiskSize ?? BOOT_DISK_SIZE,
-        type: props.diskType ?? 'network-ssd',
+        type: props.diskType ?? DISK_TYPE,
       },
     },
     secondaryDisk,

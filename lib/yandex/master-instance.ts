@@ -15,7 +15,7 @@ import { DISK_STEP } from './facts/disks';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
 import type { MasterInstanceProps } from './machine-props';
-import { ETCD, MACHINE_FIELDS, validateMachine, validateStep } from './machine-props';
+import { DISK_TYPE, ETCD, MACHINE_FIELDS, validateMachine, validateStep } from './machine-props';
 import { checkMasters } from './masters-together';
 
 const PROPS = object<MasterInstanceProps>(
@@ -74,7 +74,7 @@ export class MasterInstance extends Construct {
   }
 
   private make(props: MasterInstanceProps): ComputeInstance {
-    const { cluster, host, subnet, labels, diskType = 'network-ssd' } = props;
+    const { cluster, host, subnet, labels, diskType = DISK_TYPE } = props;
     const size = etcdDiskSizeOf(props);
     const disk = new ComputeDisk(this, 'EtcdDisk', {
       name: `${cluster}-${host}${ETCD}`,

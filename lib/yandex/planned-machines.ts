@@ -9,6 +9,7 @@ import type { PlannedHost } from '../roles/plans';
 import { leavingHosts } from '../terraform/apply-steps';
 import { HostAddress } from '../topology/host-address';
 import { INSTANCE } from './changes/recorded-resources';
+import { ANY_ADDRESS } from './machine-props';
 import { MasterInstance } from './master-instance';
 import type { IYandexNetwork } from './network/yandex-network';
 import type { YandexSubnet } from './network/yandex-subnet';
@@ -167,4 +168,10 @@ export function movedForNoReason(
   if (moved.length === 0) return undefined;
   const names = moved.map(({ host }) => host.name).join(', ');
   return { message: `${names} would move`, property: 'infrastructure.zones' };
+}
+
+/** The public address of a host, if it has one. Its name ends with its index. */
+export function publicAddressOf({ publicAddresses = false }: YandexMachines, host: string): string | undefined {
+  if (typeof publicAddresses === 'boolean') return publicAddresses ? ANY_ADDRESS : undefined;
+  return publicAddresses[Number(host.split('-').at(-1))];
 }

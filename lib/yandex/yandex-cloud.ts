@@ -11,6 +11,8 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { ConfiguredHost, HostPlan, MachineInput, MachinePlan } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
+import type { SettingsSource } from '../roles/settings';
+import { readSettings } from '../roles/settings';
 import { APPLY_SCRIPT, leavingHosts, writeApplyScript } from '../terraform/apply-steps';
 import { ClusterStacks } from '../terraform/cluster-stacks';
 import { setStateAddress } from '../terraform/state-address';
@@ -27,7 +29,6 @@ import { describeCloud } from './describe-cloud';
 import { excludeFromZoneCheck, reportFullZone } from './full-zone';
 import { WITHOUT_USER_DATA } from './machine';
 import type { YandexMachineProps } from './machine-props';
-import { ANY_ADDRESS } from './machine-props';
 import { etcdDiskSizeOf, MasterInstance } from './master-instance';
 import { validateDisks } from './missing-disks';
 import { reportQuotas } from './needed-quotas';
@@ -46,6 +47,7 @@ import {
   leavingMachines,
   movedForNoReason,
   plannedMachines,
+  publicAddressOf,
 } from './planned-machines';
 import { RetiredMasterInstance } from './retired-master-instance';
 import { locksStates, lockState } from './state-lock';
@@ -53,6 +55,8 @@ import { validateAddress, validateCloud, validateHost } from './validate-cloud';
 import { WorkerInstance } from './worker-instance';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { isExisting, YANDEX_CLOUD } from './yandex-cloud-props';
+import type { YandexCloudSettings } from './yandex-cloud-settings';
+import { yandexCloudSettings } from './yandex-cloud-settings';
 import { planZones } from './zones-of-hosts';
 
 /** Results of the first step that the last one needs. */
@@ -89,10 +93,20 @@ export class YandexCloud implements IInfrastructure {
   /** From `bindHosts` on, it has the defaults that depend on the cluster. */
   private props: YandexCloudProps;
   private planned: Planned | undefined;
+  private settingsSource: SettingsSource<YandexCloudSettings>;
 
   /** @throws KV12xx with all problems in one error. */
   public constructor(props: YandexCloudProps) {
     this.props = checkProps('', YANDEX_CLOUD, props, validateCloud);
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): YandexCloudSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /** The security groups, whose IDs can be used in the rules of other resources. Undefined until the cluster is created. */
@@ -162,6 +176,7 @@ export class YandexCloud implements IInfrastructure {
     const placementGroupId = masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`);
     const staying = workers.map(({ host }) => host.name);
     const leaving = leavingMachines(zones, own, context, staying);
+    this.settingsSource = () => yandexCloudSettings(this.props, all);
     this.planned = { ...access, stacks, network: own, masters, workers, leaving, placementGroupId };
     return { hosts: all.map(({ host }) => host), _machineScript: APPLY_SCRIPT };
   }
@@ -294,12 +309,6 @@ export class YandexCloud implements IInfrastructure {
     }
     for (const { name, ...place } of leaving) add(name, place, writeEmptyConfig(stack, name, this.props.os.setup));
   }
-}
-
-/** A host's name ends with its index. */
-function publicAddressOf({ publicAddresses = false }: YandexMachines, host: string): string | undefined {
-  if (typeof publicAddresses === 'boolean') return publicAddresses ? ANY_ADDRESS : undefined;
-  return publicAddresses[Number(host.split('-').at(-1))];
 }
 
 function imageIdIn(stack: TerraformStack, { imageId, imageFamily }: YandexCloudProps): string {

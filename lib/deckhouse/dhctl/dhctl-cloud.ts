@@ -9,11 +9,15 @@ import { placeSecrets } from '../../core/schema/snapshot';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
+import type { SettingsSource } from '../../roles/settings';
+import { readSettings } from '../../roles/settings';
 import { DECKHOUSE } from '../codes';
 import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import { mergeTemplate } from '../nodes/node-group-options';
 import type { CloudConfigurationFields } from '../resources/dhctl-documents';
+import type { DhctlCloudSettings } from './cloud-settings';
+import { dhctlCloudSettings } from './cloud-settings';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
 
@@ -43,7 +47,7 @@ export class DhctlCloud implements IDhctlInfrastructure {
   /** `a cloud by dhctl`. */
   public readonly name = 'a cloud by dhctl';
   private readonly props: DhctlCloudProps;
-  private isTaken = false;
+  private settingsSource: SettingsSource<DhctlCloudSettings>;
 
   /**
    * @throws KV1201 and KV1203 for props that are unknown or of the wrong type, KV1204 for a kind that is not a cloud
@@ -53,6 +57,15 @@ export class DhctlCloud implements IDhctlInfrastructure {
     this.props = copyProps('', props, PROPS);
     const { kind } = fieldsAt(this.props.configuration);
     throwIfProblems('', checkSchema(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): DhctlCloudSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
@@ -67,13 +80,12 @@ export class DhctlCloud implements IDhctlInfrastructure {
    * has an arbiter.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
-    this.isTaken = true;
     placeSecrets(this.props, context.chart.node.path, 'infrastructure');
     const { configuration, prefix = context.name } = this.props;
     checkMembers(context, configuration);
     const { masterNodeGroup, nodeGroups } = configuration;
     const groups = Array.isArray(nodeGroups) ? nodeGroups.map(withArbiterTraits) : nodeGroups;
-    return {
+    const plan: DhctlProviderPlan = {
       provider: cloudOfKind(configuration.kind)!.provider,
       prefix,
       nodeGroups: nodeGroupsOfProvider(groups),
@@ -83,6 +95,8 @@ export class DhctlCloud implements IDhctlInfrastructure {
         nodeGroups: groups,
       },
     };
+    this.settingsSource = () => dhctlCloudSettings(plan);
+    return plan;
   }
 
   /**
@@ -91,7 +105,7 @@ export class DhctlCloud implements IDhctlInfrastructure {
    * @throws KV3007 when the distribution does not use dhctl.
    */
   public bindMachines(context: ClusterContext): MachinePlan {
-    return this.isTaken ? {} : rejectDistribution(context);
+    return this.settingsSource === undefined ? rejectDistribution(context) : {};
   }
 }
 

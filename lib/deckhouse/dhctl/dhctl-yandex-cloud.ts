@@ -13,6 +13,8 @@ import { placeSecrets } from '../../core/schema/snapshot';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
+import type { SettingsSource } from '../../roles/settings';
+import { readSettings } from '../../roles/settings';
 import type { YandexZone } from '../../yandex/facts/zones';
 import { DECKHOUSE } from '../codes';
 import type {
@@ -28,6 +30,8 @@ import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-inst
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import { DeckhouseRelease } from '../release';
 import { firstReleaseWith } from '../release-features';
+import type { DhctlYandexCloudSettings } from './cloud-settings';
+import { dhctlYandexSettings } from './cloud-settings';
 import { bindZones } from './default-zones';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
@@ -156,8 +160,7 @@ export interface DhctlYandexCloudProps {
 export class DhctlYandexCloud implements IDhctlInfrastructure {
   /** `Yandex Cloud by dhctl`. */
   public readonly name = 'Yandex Cloud by dhctl';
-  private isTaken = false;
-
+  private settingsSource: SettingsSource<DhctlYandexCloudSettings>;
   private readonly props: DhctlYandexCloudProps;
 
   /**
@@ -165,6 +168,15 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    */
   public constructor(props: DhctlYandexCloudProps) {
     this.props = copyProps('', props);
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): DhctlYandexCloudSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
@@ -179,7 +191,6 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * there is an arbiter machine but the cluster has no arbiter, KV1207 for `migrated` before 1.78.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
-    this.isTaken = true;
     placeSecrets(this.props, context.chart.node.path, 'infrastructure');
     const {
       cloudID,
@@ -212,7 +223,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       etcdDiskSizeGb: 10,
       ...(masters as YandexMasters | undefined)?.instanceClass,
     } as YandexMasterInstanceClass;
-    return {
+    const plan: DhctlProviderPlan = {
       provider: 'Yandex',
       prefix,
       nodeGroups: nodeGroupsOfProvider(permanent),
@@ -225,6 +236,8 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
         nodeGroups: permanent.length === 0 ? undefined : permanent,
       }),
     };
+    this.settingsSource = () => dhctlYandexSettings(plan);
+    return plan;
   }
 
   /**
@@ -233,7 +246,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * @throws KV3007 when the distribution does not use dhctl.
    */
   public bindMachines(context: ClusterContext): MachinePlan {
-    return this.isTaken ? {} : rejectDistribution(context);
+    return this.settingsSource === undefined ? rejectDistribution(context) : {};
   }
 }
 

@@ -13,6 +13,8 @@ import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterOption } from '../../roles/cluster-options';
 import type { DistributionPlan } from '../../roles/plans';
 import type { ClusterChoice, DistributionInput, IDistribution } from '../../roles/roles';
+import type { SettingsSource } from '../../roles/settings';
+import { readSettings } from '../../roles/settings';
 import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
@@ -37,6 +39,8 @@ import { joinWorkerSteps } from './new-workers';
 import type { ExistingKubeadmProps } from './props';
 import { EXISTING_FIELDS } from './props';
 import { existingChangePlans, existingRunbooks } from './runbooks';
+import type { ExistingKubeadmSettings } from './settings';
+import { existingSettings } from './settings';
 
 const PROPS = object<ExistingKubeadmProps>(EXISTING_FIELDS);
 
@@ -52,12 +56,22 @@ export class ExistingKubeadm implements IDistribution {
   /** Nodes are often named after their hosts' fully qualified names. */
   public readonly hostNames = 'subdomain' as const;
   private readonly props: ExistingKubeadmProps;
+  private settingsSource: SettingsSource<ExistingKubeadmSettings>;
 
   /**
    * @throws KV12xx for invalid props.
    */
   public constructor(props: ExistingKubeadmProps) {
     this.props = checkProps('', PROPS, props);
+  }
+
+  /**
+   * The settings with their defaults, for policies and tests: a frozen copy without secrets.
+   *
+   * @throws KV2215 if no cluster uses it yet.
+   */
+  public get settings(): ExistingKubeadmSettings {
+    return readSettings(this, this.settingsSource);
   }
 
   /** etcd runs either on the masters or elsewhere. */
@@ -78,6 +92,7 @@ export class ExistingKubeadm implements IDistribution {
     const { chart, folder } = context;
     const plan = this.planOf(context, input);
     throwIfProblems(chart, collectProblems(plan));
+    this.settingsSource = () => existingSettings(this.props, input);
     const unsupported = findUnsupportedFolders(deployedFolders(this.props, context.deployed));
     for (const details of unsupported) Findings.of(chart).report(CLUSTER.otherFolders, details);
     for (const { type, details } of sharedFlagAdvice(plan)) Findings.of(chart).report(type, details);
