@@ -53,14 +53,14 @@ const SLOW = [
   'terraform/locks',
   'deckhouse/new-cluster',
   'plan/(ordinary|delivered)-changes',
-  'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order)',
+  'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order|settings|names)',
   'deckhouse/nodes/host-groups',
   'docs/(snippets|ci|docstrings|advice|generated-tables)',
   'existing/(import|deckhouse-files|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'libvirt/changes',
   'machine/(cloud-init|downloads)',
-  'yandex/(access|new-and-running|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers|machine-changes|own-app)',
+  'yandex/(access|labels|new-and-running|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers|machine-changes|own-app)',
 ].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');

@@ -2,15 +2,21 @@ import { join } from 'node:path';
 
 import type { Chart } from 'cdk8s';
 import { App } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 
 import type { Finding } from '../core';
 import { formatWarning, joinErrors, KvorumError, raise } from '../core';
 import { isEmergency } from '../core/errors/emergency';
+import { toFailures } from '../core/errors/failing-warnings';
 import { printWarning } from '../core/errors/warn';
 import { serializeStream } from '../core/output/yaml';
+import { setting } from '../core/settings';
 import { paintFinding, styleOf } from '../core/terminal/style';
+import { nameOf } from '../topology/cluster-name';
+import { resolvePlaces } from './app-folders';
 import type { ClusterAppProps } from './app-props';
 import { validateAppProps } from './app-props';
+import { ClusterSelection } from './cluster-selection';
 import { APP } from './codes';
 import { emergencyFiles, withoutTolerated } from './emergency-output';
 import { sortErrors } from './error-order';
@@ -18,22 +24,25 @@ import { KeptFiles } from './kept-files';
 import { rememberSynth } from './last-synth';
 import { PLAN_FOLDER, PLAN_OBJECTS, PLAN_OUTPUT, PLAN_WITHOUT_LOCK } from './planned-app';
 import { listObjectConstructs, plannedObjects, reportPlan } from './planned-synth';
+import { guardPreview, isPreview, removePreviewMarker, toPreviewFiles, toPreviewPlaces } from './preview';
 import type { SopsEncryption } from './sops-encryption';
 import { ConstructIndex } from './synth/construct-index';
 import { Dependencies } from './synth/dependencies';
 import { findExampleKeys } from './synth/example-keys';
+import { namedClusters } from './synth/manifests-folders';
 import { SynthOrder } from './synth/order';
 import type { PendingFile, Reveal } from './synth/pending-file';
 import type { RenderedFile } from './synth/rendered-file';
 import type { ResolvedSecrets } from './synth/secrets';
 import { findSecretWarnings, resolveSecrets } from './synth/secrets';
+import { SharedPlaces } from './synth/shared-places';
 import type { Synthesis, SynthesisOptions } from './synth/synthesis';
 import { synthesize } from './synth/synthesis';
 import { TerraformHost } from './synth/terraform-host';
 import { ValueResolver } from './synth/value-resolver';
 import { expectSynth, markAppUsed, printAdoptionHint, printSynthSummary } from './synth-notes';
 import { settleKilledRuns } from './writer/ended-runs';
-import type { Caller, OutputPlaces } from './writer/output';
+import type { OutputPlaces } from './writer/output';
 import { outputsOf, validatePlace, writersOf } from './writer/output';
 import { OutputLock } from './writer/output-lock';
 import { createTemporaryFolder } from './writer/temporary-folder';
@@ -55,13 +64,14 @@ export class ClusterApp extends App {
     const folder = createTemporaryFolder('kvorum-');
     const given = validateAppProps(props);
     const { outdir = join(folder, 'dist'), kvorumOutdir = join(folder, 'kvorum.out'), lock = false } = given;
-    const app = new ClusterApp({ ...given, outdir, kvorumOutdir, lock });
-    app.#isTesting = true;
+    const { terraformOutdir = join(folder, 'cdktf.out') } = given;
+    const folders = { outdir, kvorumOutdir, terraformOutdir };
+    const testProps = { ...given, ...folders, lock };
+    ofTests.add(testProps);
+    const app = new ClusterApp(testProps);
     // A test sets a folder only if someone wants to inspect the files.
     app.#isSilent = given.outdir === undefined;
     markAppUsed(app);
-    // Ignores the test's environment variables.
-    (app as { terraformOutdir: string }).terraformOutdir = given.terraformOutdir ?? join(folder, 'cdktf.out');
     return app;
   }
 
@@ -79,18 +89,26 @@ export class ClusterApp extends App {
   readonly #host: TerraformHost;
   readonly #encryption: SopsEncryption | undefined;
   #keptFiles: KeptFiles | undefined;
-  #isTesting = false;
+  readonly #isTesting: boolean;
+  readonly #isPreview: boolean;
+  /** The folders of a real synth, also in a preview. */
+  readonly #realPlaces: OutputPlaces;
   #isSilent = false;
   #isSynthesizing = false;
 
   /** @throws KV1201 for unknown props, KV1203 and similar codes for invalid ones. */
   public constructor(props: ClusterAppProps = {}) {
     const given = validateAppProps(props);
-    // cdk8s treats an empty variable as the working folder.
-    super({ ...given, outdir: given.outdir ?? setting('CDK8S_OUTDIR') ?? 'dist' });
-    const beside = given.outdir === undefined ? '.' : join(given.outdir, '..');
-    this.kvorumOutdir = given.kvorumOutdir ?? setting('KVORUM_OUTDIR') ?? join(beside, 'kvorum.out');
-    this.terraformOutdir = setting('CDKTF_OUTDIR') ?? given.terraformOutdir ?? join(beside, 'cdktf.out');
+    const isTesting = ofTests.has(props);
+    const real = resolvePlaces(given, isTesting);
+    const inPreview = !isTesting && isPreview();
+    const places = inPreview ? toPreviewPlaces(real) : real;
+    super({ ...given, outdir: places.manifests });
+    this.kvorumOutdir = places.files;
+    this.terraformOutdir = places.terraform;
+    this.#realPlaces = real;
+    this.#isTesting = isTesting;
+    this.#isPreview = inPreview;
     this.lockFile = given.lock === false ? undefined : (given.lock ?? 'kvorum.lock.json');
     this.#encryption = given.encryption;
     this.#host = new TerraformHost(this);
@@ -113,45 +131,52 @@ export class ClusterApp extends App {
   /**
    * Writes everything.
    *
-   * When `cdk8s synth` runs the program (it sets CDK8S_OUTDIR), the stacks are left out; when `cdktf synth` does (it
-   * sets CDKTF_OUTDIR), only the stacks are written. The output is byte-identical on every run. When `kvorum plan` runs
-   * the program, nothing is written, and no secret is read.
+   * When `cdktf synth` runs the program, only the stacks are written. The output is byte-identical on every run. With
+   * `KVORUM_PREVIEW=1` it goes to `preview/`, cannot be deployed, and needs no secrets. When `kvorum plan` runs the
+   * program, nothing is written, and a command for one cluster writes only the files of that cluster.
    *
-   * @throws KvorumError with every error of the program in `all`. Nothing is written or removed in that case.
+   * @throws KvorumError with every error of the program in `all`, and with its warnings if `KVORUM_FAIL_ON_WARNINGS=1`
+   * is set. Nothing is written or removed in that case.
    */
   public override synth(): void {
     const asked = setting(PLAN_FOLDER);
-    if (asked !== undefined && isOnlyPlanned()) return this.plan(asked);
-    const { places, caller } = this;
+    const selection = ClusterSelection.ofRun(this);
+    if (asked !== undefined && selection.isEmpty) return this.plan(asked);
+    const { places, isCalledByCdktf, hasRealOutput } = this;
     const placeErrors = validatePlace(places);
     // Cleans up even if this program has errors, because the leftovers of an earlier run may contain secrets.
-    const cut =
-      placeErrors.length > 0 ? [] : settleKilledRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
+    const unsettled = outputsOf(places, isCalledByCdktf, OutputLock.hasRuns(places.terraform));
+    const cut = placeErrors.length > 0 ? [] : settleKilledRuns(unsettled);
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
     const earlier = cut.map((message): Finding => ({ type: APP.cutOff, scope: this, details: { message } }));
     const { files: rendered, charts, states, errors, findings } = this.synthesize(earlier);
-    const files = isEmergency() ? emergencyFiles(rendered) : rendered;
-    const kept = this.keptFiles;
-    const secrets = this.#isTesting ? placeholders : resolveSecrets(files, this);
+    const clusters = namedClusters(this)
+      .filter((cluster) => selection.has(cluster))
+      .map(nameOf);
+    const selected = selection.filterFiles(rendered);
+    const files = isEmergency() ? emergencyFiles(selected, clusters) : selected;
+    const secrets = hasRealOutput ? resolveSecrets(files, this) : placeholders;
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
-    const outputs = outputsOf(places, caller, hasStacks);
+    const outputs = outputsOf(places, isCalledByCdktf, hasStacks);
     // Files can be rendered only if there is no error.
-    const keys = findExampleKeys(this, this.#isTesting || errors.length > 0 ? [] : files);
-    const all = withoutTolerated([
+    const keys = findExampleKeys(this, hasRealOutput && errors.length === 0 ? files : []);
+    const kept = this.keptFiles;
+    const problems = withoutTolerated([
       ...errors,
       ...keys,
       ...secrets.errors,
       ...placeErrors,
       ...(kept?.validate(states) ?? []),
     ]);
-    const ofSecrets = this.#isTesting || all.length > 0 ? [] : findSecretWarnings(files, secrets.reveal);
-    const warnings = [...findings.warnings, ...secrets.warnings, ...ofSecrets];
-    const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
+    const ofSecrets = hasRealOutput && problems.length === 0 ? findSecretWarnings(files, secrets.reveal) : [];
+    const warnings = selection.filterWarnings([...findings.warnings, ...secrets.warnings, ...ofSecrets]);
+    const all = [...problems, ...this.failures(warnings)];
+    const ready = all.length > 0 ? files : this.finish(files, secrets.reveal);
     const written = writeOutput({
       outputs,
       errors: all,
-      holdsSecrets: !this.#isTesting,
-      plan: () => writersOf(this, places, outputs, ready, secrets.reveal),
+      holdsSecrets: hasRealOutput,
+      plan: () => writersOf(this, places, outputs, ready, secrets.reveal, selection.ownership([...rendered, ...files])),
       warn: () =>
         printWarnings(
           warnings.filter(
@@ -159,19 +184,24 @@ export class ClusterApp extends App {
           ),
         ),
     });
-    kept?.ignore(states);
-    if (caller !== 'cdktf') kept?.move(states);
+    if (this.#isPreview) guardPreview(setting('CDK8S_OUTDIR'));
+    if (hasRealOutput) kept?.ignore(states);
+    if (hasRealOutput && !isCalledByCdktf) kept?.move(states);
+    if (hasRealOutput && !isCalledByCdktf && !isEmergency()) removePreviewMarker(places.manifests);
     if (asked !== undefined && !this.#isTesting)
-      reportPlan(asked, this, files, [], { constructs: listObjectConstructs(charts) });
+      reportPlan(asked, this, rendered, [], { constructs: listObjectConstructs(charts) });
     if (this.#isSilent) return;
-    printSynthSummary(this, written, warnings.length);
-    if (!this.#isTesting && asked === undefined) printAdoptionHint(this, written);
-    if (!isEmergency()) rememberSynth(places.files);
+    printSynthSummary(clusters, written, warnings.length);
+    if (hasRealOutput && asked === undefined) printAdoptionHint(this, written);
+    const folders = clusters.map((name) => join(places.files, name));
+    if (!isEmergency()) rememberSynth(selection.isWholeApp ? [places.files, ...folders] : folders);
   }
 
-  private encrypted(files: readonly PendingFile[], reveal: Reveal): readonly PendingFile[] {
+  /** Gives the files of a program without errors their final form. */
+  private finish(files: readonly PendingFile[], reveal: Reveal): readonly PendingFile[] {
+    if (this.#isPreview) return toPreviewFiles(files);
     const encryption = this.#encryption;
-    if (encryption === undefined || this.#isTesting || this.caller === 'cdktf') return files;
+    if (encryption === undefined || this.#isTesting || this.isCalledByCdktf) return files;
     return files.map((file) =>
       file.encryptedKeys === undefined ? file : encryption._encrypt(file, this.outdir, reveal),
     );
@@ -180,11 +210,20 @@ export class ClusterApp extends App {
   /** Writes the plan for the command, instead of the output. */
   private plan(folder: string): void {
     const { files, charts, steps, states, errors, findings } = this.synthesize();
-    const all = [...errors, ...validatePlace(this.places), ...(this.keptFiles?.validate(states) ?? [])];
+    // The command is about a cluster of another app.
+    const warnings = setting(PLAN_OUTPUT) === undefined ? findings.warnings : [];
+    const kept = this.keptFiles?.validate(states) ?? [];
+    const all = [...errors, ...validatePlace(this.places), ...kept, ...this.failures(warnings)];
     const objects = setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts);
     reportPlan(folder, this, files, all, { steps, objects });
     if (all.length > 0) raise(joinErrors(sortErrors(all)));
-    printWarnings(findings.warnings.filter(({ type }) => type.code !== WAITS_FOR_RUNBOOK));
+    printWarnings(warnings.filter(({ type }) => type.code !== WAITS_FOR_RUNBOOK));
+  }
+
+  /** A pending runbook and an interrupted synth are no problems of the program. */
+  private failures(warnings: readonly Finding[]): readonly KvorumError[] {
+    if (this.#isTesting) return [];
+    return toFailures(warnings.filter(({ type }) => type !== APP.cutOff && type.code !== WAITS_FOR_RUNBOOK));
   }
 
   /**
@@ -208,12 +247,12 @@ export class ClusterApp extends App {
   }
 
   /**
-   * Whether the synth will read the values of secrets.
+   * Whether the synth will read the values of a cluster's secrets.
    *
    * @internal
    */
-  public get _readsSecrets(): boolean {
-    return !this.#isTesting && !isOnlyPlanned();
+  public _readsSecretsOf(cluster: IConstruct): boolean {
+    return this.hasRealOutput && ClusterSelection.ofRun(this).has(cluster);
   }
 
   /**
@@ -222,12 +261,16 @@ export class ClusterApp extends App {
    * @internal
    */
   public get _formerKvorumOutdir(): string | undefined {
-    return this.keptFiles?.formerOutput;
+    return this.hasRealOutput ? this.keptFiles?.formerOutput : undefined;
   }
 
-  /** Tests and previews have no state. */
+  private get hasRealOutput(): boolean {
+    return !this.#isTesting && !this.#isPreview;
+  }
+
+  /** Tests have no state. */
   private get keptFiles(): KeptFiles | undefined {
-    return this.#isTesting ? undefined : (this.#keptFiles ??= new KeptFiles(this, this.places));
+    return this.#isTesting ? undefined : (this.#keptFiles ??= new KeptFiles(this, this.#realPlaces));
   }
 
   private checked(): Synthesis {
@@ -260,17 +303,16 @@ export class ClusterApp extends App {
       resolver: this.#resolver,
       host: this.#host,
       places: this.places,
-      isCalledByCdktf: this.caller === 'cdktf',
+      // Each app of a test is a program of its own.
+      sharedPlaces: this.#isTesting || 'it' in globalThis ? new SharedPlaces() : SharedPlaces.OF_PROGRAM,
+      isCalledByCdktf: this.isCalledByCdktf,
       // Neither a test nor the recovery of a lock writes files that GitOps reads.
       asksBeforeMoves: !this.#isTesting && setting(PLAN_WITHOUT_LOCK) === undefined,
     };
   }
 
-  /** The command that runs the program, detected from its environment variable. */
-  private get caller(): Caller {
-    if (this.#isTesting) return 'nobody';
-    if (setting('CDKTF_OUTDIR') !== undefined) return 'cdktf';
-    return setting('CDK8S_OUTDIR') === undefined ? 'nobody' : 'cdk8s';
+  private get isCalledByCdktf(): boolean {
+    return !this.#isTesting && setting('CDKTF_OUTDIR') !== undefined;
   }
 
   private get places(): OutputPlaces {
@@ -281,10 +323,8 @@ export class ClusterApp extends App {
 /** The plan already shows this as a row. */
 const WAITS_FOR_RUNBOOK = 'KV8512';
 
-/** Whether a command runs the program only for its plan. */
-function isOnlyPlanned(): boolean {
-  return setting(PLAN_FOLDER) !== undefined && setting(PLAN_OUTPUT) === undefined;
-}
+/** The props that `forTesting` has made. */
+const ofTests = new WeakSet<ClusterAppProps>();
 
 function printWarnings(warnings: readonly Finding[]): void {
   for (const warning of warnings)
@@ -292,9 +332,3 @@ function printWarnings(warnings: readonly Finding[]): void {
 }
 
 const placeholders: ResolvedSecrets = { reveal: (secret) => secret.placeholder, errors: [], warnings: [] };
-
-/** An environment variable; an empty one counts as not set. */
-function setting(name: string): string | undefined {
-  const value = process.env[name];
-  return value === '' ? undefined : value;
-}

@@ -40,11 +40,24 @@ export const APP = {
   }),
   clustersTogether: defineFinding('app', {
     code: 'KV1509',
-    level: 'warning',
-    title: 'one app holds several clusters',
+    level: 'error',
+    advice: true,
+    title: 'two clusters share a manifests folder',
     explanation:
-      'All manifests are in one folder, and `kubectl apply -f dist/` would apply those of all clusters to one of them.',
-    fix: 'apply each file to its own cluster, or give each cluster its own app and output folder',
+      '`kubectl apply -f` or a GitOps tool would apply the objects of both clusters to one of them. A running cluster ' +
+      'keeps its folder when the program gets a second cluster, because GitOps would prune the objects of a moved file.',
+    fix: 'give the cluster in the outer folder a `manifestsFolder`, and point GitOps at it; or acknowledge this on the app',
+    source: 'kvorum',
+  }),
+  sharedName: defineFinding('app', {
+    code: 'KV1516',
+    level: 'error',
+    advice: true,
+    title: 'two clusters have the same name in one cloud folder or backup storage',
+    explanation:
+      'The cloud rejects the machines of the second cluster, or its installer takes them for its own. In a storage, a ' +
+      'restore on new machines could not tell the copies apart by name. If both clusters are in a lock, this is a warning.',
+    fix: 'set `name` on the new cluster',
     source: 'kvorum',
   }),
   duplicatePath: defineFinding('app', {

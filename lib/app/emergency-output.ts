@@ -8,16 +8,9 @@ const NOTE =
   'The program has errors. These files were written for an emergency, without the manifests. Fix the errors, and run it again.\n';
 
 /** The files of an emergency run. GitOps would deliver manifests at any time, so the program's errors still stop those. */
-export function emergencyFiles(files: readonly PendingFile[]): readonly PendingFile[] {
-  const marker = {
-    folder: 'files',
-    path: EMERGENCY_FILE,
-    kind: 'file',
-    mode: 0o644,
-    sources: [],
-    secrets: [],
-  } as const;
-  return [...files.filter(({ folder }) => folder !== 'manifests'), new PendingFile({ ...marker, produce: () => NOTE })];
+export function emergencyFiles(files: readonly PendingFile[], clusters: readonly string[]): readonly PendingFile[] {
+  const markers = clusters.map((name) => PendingFile.ofApp('files', `${name}/${EMERGENCY_FILE}`, NOTE));
+  return [...files.filter(({ folder }) => folder !== 'manifests'), ...markers];
 }
 
 /** Prints the errors that an emergency run tolerates as warnings, and returns the others. */

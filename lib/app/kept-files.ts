@@ -6,6 +6,7 @@ import type { IConstruct } from 'constructs';
 import { KvorumError } from '../core';
 import { printWarning } from '../core/errors/warn';
 import { markedClusters } from '../topology/cluster-mark';
+import { nameOf } from '../topology/cluster-name';
 import type * as Yaml from '../yaml/read-string';
 import { APP } from './codes';
 import type { LocalState } from './synth/terraform';
@@ -63,11 +64,11 @@ export class KeptFiles {
     if (former === undefined) return;
     try {
       for (const state of states) moveState(dirname(former), this.pathOf(state));
-      for (const { node } of markedClusters(this.app)) {
-        const from = join(former, node.path);
+      for (const name of markedClusters(this.app).map(nameOf)) {
+        const from = join(former, name);
         const paths = existsSync(from) ? readdirSync(from, { recursive: true, encoding: 'utf8' }) : [];
         for (const path of paths.filter((one) => RUN_FILE.test(basename(one)))) {
-          moveFile(join(from, path), join(this.places.files, node.path, path));
+          moveFile(join(from, path), join(this.places.files, name, path));
         }
       }
     } catch (e) {

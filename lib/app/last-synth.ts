@@ -10,24 +10,31 @@ import { LIST_NAME } from './writer/written-list';
  * the `node_modules` cache, and skipped if there is none. It cannot go into the output, which must be the same on every
  * machine.
  *
- * @param output The folder with the clusters' files.
+ * @param outputs The folders that were written: that of each cluster, and that of the app if all of it was written.
  */
-export function rememberSynth(output: string): void {
+export function rememberSynth(outputs: readonly string[]): void {
   try {
-    const record = lastSynthPath(output);
-    const sources = record && digestOfSources('.');
-    if (record === undefined || sources === undefined) return;
-    mkdirSync(dirname(record), { recursive: true });
-    writeFileSync(`${record}.${process.pid}`, JSON.stringify({ folder: resolve('.'), sources }));
-    renameSync(`${record}.${process.pid}`, record);
+    const records = outputs.flatMap((output) => lastSynthPath(output) ?? []);
+    const sources = records.length === 0 ? undefined : digestOfSources('.');
+    if (sources === undefined) return;
+    for (const record of records) {
+      mkdirSync(dirname(record), { recursive: true });
+      writeFileSync(`${record}.${process.pid}`, JSON.stringify({ folder: resolve('.'), sources }));
+      renameSync(`${record}.${process.pid}`, record);
+    }
   } catch {
     // Without the record, the command just does not report on the sources.
   }
 }
 
-/** Whether the sources of the program have changed since the last synth that succeeded. False if that is unknown. */
-export function isOutdated(output: string): boolean {
-  return hasSameSources(output) === false;
+/**
+ * Whether the sources of the program have changed since the last synth that succeeded. False if that is unknown.
+ *
+ * @param clusters The clusters that matter. Empty for all.
+ */
+export function isOutdated(output: string, clusters: readonly string[] = []): boolean {
+  const folders = clusters.length === 0 ? [output] : clusters.map((name) => join(output, name));
+  return folders.some((folder) => hasSameSources(folder) === false);
 }
 
 /** Whether the sources of the program are those of the last synth that succeeded. Undefined if that is unknown. */

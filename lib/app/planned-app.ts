@@ -7,8 +7,11 @@ import type { StepPhase } from './synth/step-phases';
  */
 export const PLAN_FOLDER = 'KVORUM_PLAN_FOLDER';
 
-/** The environment variable with which `kvorum apply` requests the output in addition to the plan. */
+/** The environment variable with which a command requests output in addition to the plan: an `OutputRequest` as JSON. */
 export const PLAN_OUTPUT = 'KVORUM_PLAN_OUTPUT';
+
+/** The clusters whose output is requested. With `the only one`, an app with several clusters writes nothing. */
+export type OutputRequest = 'all' | 'the only one' | readonly string[];
 
 /** The environment variable with which `kvorum accept --from-cluster` requests a plan as if there were no lock. */
 export const PLAN_WITHOUT_LOCK = 'KVORUM_PLAN_WITHOUT_LOCK';

@@ -9,6 +9,7 @@ import { stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import { LIBRARY_VERSION } from '../core/version';
 import { markedClusterOf } from '../topology/cluster-mark';
+import { nameOf } from '../topology/cluster-name';
 import { wantedDriftAt } from './drift';
 import type { ObjectConstruct, PlannedApp, PlannedObjects } from './planned-app';
 import { PLANNED_APP, PLANNED_OBJECTS } from './planned-app';
@@ -91,7 +92,7 @@ function listOutsideCharts(files: readonly PendingFile[]): readonly string[] {
 export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]): readonly PlannedObjects[] {
   const parts = new Map<string | undefined, PlannedObjects>();
   const partOf = (construct: IConstruct): PlannedObjects => {
-    const cluster = markedClusterOf(construct)?.node.path;
+    const cluster = clusterNameAt(construct);
     if (!parts.has(cluster)) parts.set(cluster, { cluster, manifests: [], drift: [] });
     return parts.get(cluster)!;
   };
@@ -107,7 +108,7 @@ export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]
 export function listObjectConstructs(charts: readonly RenderedChart[]): readonly ObjectConstruct[] {
   return charts.flatMap(({ chart, documents }) =>
     documents.map(({ object = chart, manifest, secrets }) => ({
-      cluster: markedClusterOf(object)?.node.path,
+      cluster: clusterNameAt(object),
       kind: stringAt(manifest, 'kind') ?? '',
       namespace: stringAt(manifest, 'metadata', 'namespace'),
       name: stringAt(manifest, 'metadata', 'name') ?? '',
@@ -117,6 +118,11 @@ export function listObjectConstructs(charts: readonly RenderedChart[]): readonly
       ...(secrets.length > 0 && { redacted: manifest }),
     })),
   );
+}
+
+function clusterNameAt(construct: IConstruct): string | undefined {
+  const cluster = markedClusterOf(construct);
+  return cluster && nameOf(cluster);
 }
 
 /** `Helm` and `Include` may come from another copy of cdk8s, and `Manifests` is in a higher module. */

@@ -4,23 +4,26 @@ import { isCi } from '../core/ci';
 import { counted } from '../core/errors/format';
 import { toPrintable } from '../core/errors/printable';
 import { printWarning } from '../core/errors/warn';
+import { isSwitchedOn } from '../core/settings';
 import { markedClusters } from '../topology/cluster-mark';
+import { nameOf } from '../topology/cluster-name';
+import { isPreview } from './preview';
 import type { OutputFolder } from './writer/output-folder';
 
 const MOST_NAMES = 5;
 
 function isQuiet(): boolean {
-  return (process.env.KVORUM_QUIET ?? '') !== '' && process.env.KVORUM_QUIET !== '0';
+  return isSwitchedOn('KVORUM_QUIET');
 }
 
 /**
  * Prints to stderr what a synth has written: one line per folder on a terminal, a single line in CI, and nothing if a
  * program reads the stream or `KVORUM_QUIET=1` is set.
  */
-export function printSynthSummary(app: IConstruct, folders: readonly OutputFolder[], warnings: number): void {
+export function printSynthSummary(names: readonly string[], folders: readonly OutputFolder[], warnings: number): void {
   if (isQuiet()) return;
-  const clusters = clustersOf(app);
-  const what = clusters === '' ? 'wrote' : `wrote ${clusters}:`;
+  const parts = [...(isPreview() ? ['a preview'] : []), ...(names.length > 0 ? [describeClusters(names)] : [])];
+  const what = parts.length === 0 ? 'wrote' : `wrote ${parts.join(' of ')}:`;
   const more = warnings === 0 ? [] : [counted(warnings, 'warning')];
   const files = folders.flatMap((folder) => folder.files);
   const news = folders.flatMap((folder) => folder.news);
@@ -76,9 +79,8 @@ function formatPaths(paths: readonly string[]): string {
   return `${paths.slice(0, MOST_NAMES).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
-function clustersOf(app: IConstruct): string {
-  const names = markedClusters(app).map(({ node }) => node.path);
-  return names.length === 0 ? '' : `the cluster${names.length === 1 ? '' : 's'} ${formatPaths(names)}`;
+function describeClusters(names: readonly string[]): string {
+  return `the cluster${names.length === 1 ? '' : 's'} ${formatPaths(names)}`;
 }
 
 function print(lines: readonly string[]): void {
@@ -111,8 +113,8 @@ function warnAboutUnsynthesized(code: number): void {
   for (const reference of unwritten) {
     const app = reference.deref();
     if (app === undefined || app.node.children.length === 0) continue;
-    const what = clustersOf(app);
-    const built = what === '' ? 'an app' : what;
+    const names = markedClusters(app).map(nameOf);
+    const built = names.length === 0 ? 'an app' : describeClusters(names);
     print([`kvorum: the program built ${built} and wrote nothing: call app.synth() at its end`]);
   }
 }

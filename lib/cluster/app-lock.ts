@@ -20,15 +20,17 @@ const locks = new WeakMap<IConstruct, AppLock>();
 /**
  * A cluster as recorded in the lock, or undefined if it is not there.
  *
+ * @param given Its name in the program.
  * @param moved Maps the cluster and host names in the lock to their new names.
  */
 export function deployedCluster(
   cluster: IConstruct,
+  given: string,
   moved: Readonly<Record<string, string>>,
 ): ClusterRecord | undefined {
   const found = lockOf(cluster);
   if (found === undefined) return undefined;
-  const { name, record } = found.lock._moved(cluster.node.path, moved);
+  const { name, record } = found.lock._moved(given, moved);
   if (record !== undefined) found.known.add(name);
   return record;
 }

@@ -10,6 +10,7 @@ import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
 import { isInPlainProgram } from '../core/output/unwritten-files';
 import { lockFiles, projectFolders } from '../core/project-folders';
+import { nameOf } from '../topology/cluster-name';
 import { lockFileOf, lockOf } from './app-lock';
 import { planModule } from './plan-module';
 import type { RecordedCluster } from './record';
@@ -35,13 +36,15 @@ function findFormerName(cluster: IConstruct, machines: Machines): ChangeFinding 
   const own = lockOf(cluster);
   if (own === undefined) return undefined;
   const { CHANGES, describeSharedMachines } = planModule();
-  const { path: name } = cluster.node;
+  const name = nameOf(cluster);
   for (const former of own.lock.clusters.filter((one) => !own.known.has(one))) {
-    const shared = describeSharedMachines(own.lock.cluster(former)!, machines);
+    const record = own.lock.cluster(former)!;
+    const isSameConstruct = record.construct === cluster.node.path;
+    const shared = describeSharedMachines(record, machines) ?? (isSameConstruct ? 'the construct path' : undefined);
     if (shared === undefined) continue;
     const message = `${name} is not in the lock, but has ${shared} of ${former}, which the program does not have`;
     const fix =
-      `if ${former} was renamed, set \`moved: { '${former}': '${name}' }\` on ${name}; if it is gone, run \`kvorum accept --forget ${former}\`; ` +
+      `${isSameConstruct ? `set \`name: '${former}'\` again; ` : ''}if ${former} was renamed, set \`moved: { '${former}': '${name}' }\` on ${name}; if it is gone, run \`kvorum accept --forget ${former}\`; ` +
       `if these are two clusters, acknowledge ${CHANGES.unknownCluster.code} until ${name} is in the lock`;
     return { type: CHANGES.unknownCluster, details: { message, fix } };
   }
@@ -50,7 +53,8 @@ function findFormerName(cluster: IConstruct, machines: Machines): ChangeFinding 
 
 function findOtherLock(cluster: IConstruct, machines: Machines): ChangeFinding | undefined {
   const { CHANGES, isEntryOf, readLock } = planModule();
-  const { path: name, root } = cluster.node;
+  const { root } = cluster.node;
+  const name = nameOf(cluster);
   for (const file of otherLocks(root)) {
     const lock = readLock(file);
     const entry = lock?.clusters.find((one) => isEntryOf(lock.cluster(one)!, machines, one === name));

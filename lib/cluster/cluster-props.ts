@@ -33,6 +33,21 @@ export interface MultiMasterClusterProps extends ChartProps {
   // Not a type alias, because compiler errors would show its name instead of the values.
   readonly replicas: 1 | 3 | 5 | 7 | '2+arbiter';
   /**
+   * The cluster's name in commands, in the lock, in file names, in backups and in the cloud: up to 40 lowercase letters,
+   * digits and hyphens. Set it in a construct that wraps the cluster. A cluster that is in the lock keeps the name that
+   * it has (KV2511).
+   *
+   * @default - the id of the construct. Commands, the lock and folders use its whole path
+   */
+  readonly name?: string;
+  /**
+   * The folder of the cluster's manifests, below the app's `outdir`; `.` is `outdir` itself. If GitOps delivers the
+   * manifests, change its path in the same commit.
+   *
+   * @default - the folder that the lock has. For a new cluster, its name if the app has several clusters, and otherwise `.`
+   */
+  readonly manifestsFolder?: string;
+  /**
    * The Kubernetes distribution.
    *
    * @default - Deckhouse of the default release, with a warning
@@ -100,6 +115,15 @@ const MOVED = map(text());
 
 const PROPS = object<Partial<MultiMasterClusterProps>>({
   replicas: ANYTHING,
+  name: optional(
+    text({
+      pattern: /^[a-z](?:[a-z\d-]{0,38}[a-z\d])?$/,
+      form: 'up to 40 lowercase letters, digits and hyphens, starting with a letter',
+    }),
+  ),
+  manifestsFolder: optional(
+    text({ pattern: /^(?:\.|\w[\w.-]*(?:\/\w[\w.-]*)*)$/, form: 'a path below outdir, such as prod, or a dot' }),
+  ),
   distribution: ANYTHING,
   infrastructure: ANYTHING,
   endpoint: ANYTHING,

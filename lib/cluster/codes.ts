@@ -79,6 +79,24 @@ export const CLUSTER = {
     fix: "create the cluster in a ClusterApp; if its files have no secrets, you can instead call OutputFiles.write(app, 'kvorum.out') after app.synth()",
     source: 'kvorum',
   }),
+  duplicateName: defineFinding('cluster', {
+    code: 'KV2510',
+    level: 'error',
+    title: 'two clusters of an app have the same name',
+    explanation: 'Commands, the lock and the output folders know a cluster by its name.',
+    fix: 'give each cluster its own `name`',
+    source: 'kvorum',
+  }),
+  keptName: defineFinding('cluster', {
+    code: 'KV2511',
+    level: 'warning',
+    title: 'a running cluster keeps its former name',
+    explanation:
+      'Its machines, its Terraform state, its backups and its manifest files are named after its construct, so `name` ' +
+      'is ignored. Only the lock shows that: without the lock, the program would describe another cluster.',
+    fix: 'leave out `name` for this cluster',
+    source: 'kvorum',
+  }),
   missesReleaseNamespace: defineFinding('cluster', {
     code: 'KV2520',
     level: 'warning',

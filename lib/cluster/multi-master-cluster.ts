@@ -27,7 +27,6 @@ import type { ClusterStep } from '../topology/cluster-step';
 import { recordSteps, stepsOf } from '../topology/cluster-step';
 import { TOPOLOGY } from '../topology/codes';
 import type { Replicas } from '../topology/quorum';
-import { deployedCluster } from './app-lock';
 import { writeBackupScripts } from './backup-scripts';
 import { bindStrategies } from './bind-strategies';
 import type { MultiMasterClusterProps } from './cluster-props';
@@ -40,6 +39,7 @@ import { compareHosts } from './hosts-of-app';
 import { writeIdentity } from './identity';
 import { watchIgnoredPolicies } from './ignored-policies';
 import { reportUnusedSsh, writeLogin } from './login';
+import { claimDhctlPrefix, nameCluster } from './naming';
 import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
 import { validateParts, validateSecrets } from './remaining-errors';
@@ -52,8 +52,9 @@ const bound = new WeakMap<object, string>();
 /**
  * A Kubernetes cluster with a control plane that survives the loss of machines.
  *
- * It is a Chart: its objects are written to `dist/<id>.k8s.yaml`, and objects with secrets to
- * `dist/<id>-secrets.k8s.yaml`. Files that are not manifests are written to `kvorum.out/<id>/`.
+ * It is a Chart: its objects are written to `dist/<name>.k8s.yaml`, and objects with secrets to
+ * `dist/<name>-secrets.k8s.yaml`. In an app with several clusters, both are in `dist/<name>/`. Files that are not
+ * manifests are written to `kvorum.out/<name>/`.
  *
  * With only `replicas`, it describes an existing Deckhouse cluster on static hosts, with these defaults:
  *
@@ -70,6 +71,8 @@ const bound = new WeakMap<object, string>();
  * new MultiMasterCluster(app, 'prod', { replicas: 3 });
  */
 export class MultiMasterCluster extends Chart {
+  /** Its name in commands and in the lock. A running cluster keeps the name that it has. */
+  public readonly name: string;
   /** Number of masters, as in the props. */
   public readonly replicas: Replicas;
   /** The distribution. */
@@ -89,7 +92,7 @@ export class MultiMasterCluster extends Chart {
    * @throws KV1201 and KV1203 for props that are unknown or have the wrong type, KV2001 for a number of masters that is
    * not one of `Replicas`, KV2005 for a strategy that belongs to another cluster, KV2202 for a first master that is not
    * a master, KV2204 for an option that the distribution does not support, KV2205 for incompatible strategies, KV2504
-   * for an exception in a strategy, and the strategies' own errors.
+   * for an exception in a strategy, KV2510 for a name that another cluster of the app has, and the strategies' own errors.
    */
   public constructor(scope: Construct, id: string, props: MultiMasterClusterProps) {
     const path = pathOf(scope, id);
@@ -105,6 +108,8 @@ export class MultiMasterCluster extends Chart {
     const taken: object[] = [];
     const secrets = new Set<SecretValue>();
     try {
+      this.context.deployed = nameCluster(this, given);
+      this.name = this.context.folder;
       this.distribution =
         given.distribution ?? new Deckhouse({ release: DeckhouseRelease.find(this) ?? DeckhouseRelease.DEFAULT });
       const { distribution } = this;
@@ -116,7 +121,6 @@ export class MultiMasterCluster extends Chart {
       watchPlainApp(this);
       watchPlainSecrets(this);
       this.context.login = given.login;
-      this.context.deployed = deployedCluster(this, given.moved ?? {});
       setDeployedJobs(this, deployedJobsOf(this.context));
       if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);
       const choice = { distribution, infrastructure, endpoint, ...options };
@@ -135,6 +139,7 @@ export class MultiMasterCluster extends Chart {
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
       if (given.login !== undefined) writeLogin(this.context, cluster.hosts, given.login);
       writeIdentity(this.context, infrastructure, cluster.describe);
+      claimDhctlPrefix(this, cluster.describe);
       watchIgnoredPolicies(this.context, cluster.distribution);
       reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };

@@ -8,6 +8,7 @@ import { omitSpentHooks } from '../core/output/helm-hooks';
 import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import { markCluster, markMember, unmarkCluster } from '../topology/cluster-mark';
+import { memberIdOf, nameOf, shortNameOf } from '../topology/cluster-name';
 import type { Host } from '../topology/host';
 import type { ClusterLogin } from '../topology/login';
 import type { Replicas } from '../topology/quorum';
@@ -19,8 +20,6 @@ import { watchPlainAppHooks } from './plain-app-hooks';
 
 /** The context of a cluster. It tracks everything that was created for the cluster, and removes it if the cluster is rejected. */
 export class OwnedContext implements ClusterContext {
-  public readonly name: string;
-  public readonly folder: string;
   public readonly masters: number;
   public readonly arbiter: boolean;
   public firstMaster: Host | undefined;
@@ -39,8 +38,6 @@ export class OwnedContext implements ClusterContext {
     public readonly replicas: Replicas,
     public readonly _hasRunbooks = true,
   ) {
-    this.name = chart.node.id;
-    this.folder = chart.node.path;
     this.masters = mastersOf(replicas);
     this.arbiter = replicas === '2+arbiter';
     // Keeping a list of all children for each cluster of a fleet would take quadratic time.
@@ -52,9 +49,17 @@ export class OwnedContext implements ClusterContext {
     omitSpentHooks(chart, () => findSpentHooks(this));
   }
 
+  public get name(): string {
+    return shortNameOf(this.chart);
+  }
+
+  public get folder(): string {
+    return nameOf(this.chart);
+  }
+
   public secretsChart(): Chart {
     if (this.secrets === undefined) {
-      const id = this.idBeside('secrets');
+      const id = memberIdOf(this.chart, 'secrets');
       if (this.root.node.tryFindChild(id) !== undefined) {
         const message = `the app has a construct ${id} already: the chart with the secrets of this cluster would have that id`;
         raise(new KvorumError(CLUSTER.secretsChartTaken, this.chart, { message, given: id }));
@@ -68,7 +73,7 @@ export class OwnedContext implements ClusterContext {
 
   public stack(id: string): Construct {
     const { TerraformStack } = cdktf(this.chart);
-    const full = this.idBeside(id);
+    const full = memberIdOf(this.chart, id);
     pathOf(this.root, full);
     const stack = new TerraformStack(this.root, full);
     this.adopt(stack);
@@ -111,10 +116,6 @@ export class OwnedContext implements ClusterContext {
 
   private get root(): Construct {
     return this.chart.node.root;
-  }
-
-  private idBeside(id: string): string {
-    return `${this.chart.node.path.replaceAll('/', '-')}-${id}`;
   }
 }
 

@@ -1,3 +1,4 @@
+import { manifestsFolderOf } from '../app/synth/manifests-folders';
 import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import type { GeneratedValues } from '../changes/lock/generated-values';
@@ -45,6 +46,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const services = recordedServices(machines);
   const digests = new OutputDigests(context.deployed, descriptions);
   const defaulted = descriptions.flatMap(({ _defaulted = [] }) => _defaulted);
+  const { path } = context.chart.node;
+  const manifestsFolder = manifestsFolderOf(context.chart);
   const record: ClusterRecord = {
     library: LIBRARY_VERSION,
     tracked: {
@@ -52,6 +55,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
       ...sortsOf(stacks),
     },
     ...(defaulted.length > 0 && { defaulted }),
+    ...(context.folder !== path && { construct: path }),
+    ...(manifestsFolder !== '.' && { manifestsFolder }),
     platform,
     ...(version === undefined ? {} : { version }),
     ...(kubernetes === undefined ? {} : { kubernetes }),

@@ -55,7 +55,7 @@ export function validateParts(cluster: IConstruct): readonly KvorumError[] {
 export function validateSecrets(scope: IConstruct, secrets: ReadonlySet<SecretValue>): readonly KvorumError[] {
   const { root } = scope.node;
   // Neither tests nor a plain cdk8s.App read secrets.
-  if (!(root instanceof ClusterApp) || !root._readsSecrets) return [];
+  if (!(root instanceof ClusterApp) || !root._readsSecretsOf(scope)) return [];
   const found = new Map<string, KvorumError>();
   for (const secret of secrets) {
     try {

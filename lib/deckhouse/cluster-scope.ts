@@ -2,6 +2,7 @@ import { ApiObject, Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { clusterOfMember, isMarked, markedClusterOf, markedClusters, membersOf } from '../topology/cluster-mark';
+import { shortNameOf } from '../topology/cluster-name';
 
 /** A tree divided into its clusters. */
 export interface Clusters {
@@ -67,11 +68,11 @@ export function constructsBeside(scope: IConstruct): readonly IConstruct[] {
   return constructs.filter((c) => clusters.of(c) === cluster);
 }
 
-/** The name of a construct's cluster: the id of the cluster, otherwise of the chart, otherwise of the construct. */
+/** The name of a construct's cluster: that of the cluster, otherwise the id of the chart, otherwise of the construct. */
 export function clusterNameOf(scope: IConstruct): string {
   const scopes = scope.node.scopes.toReversed();
   const found = scopes.find(isMarked) ?? scopes.find((at) => Chart.isChart(at)) ?? scope;
-  return found.node.id;
+  return shortNameOf(found);
 }
 
 /** The identity that makes an object unique in its cluster: kind and name, or only the kind for a dhctl document. */

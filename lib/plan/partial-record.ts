@@ -73,6 +73,8 @@ class PartialRecord {
       ...before,
       // The result combines two programs, so it has the digest of neither.
       program: undefined,
+      construct: after.construct,
+      manifestsFolder: after.manifestsFolder,
       tracked: this.tracked(),
       version: differing.some(([from]) => from === before.version) ? before.version : after.version,
       kubernetes: differing.length > 0 ? before.kubernetes : after.kubernetes,

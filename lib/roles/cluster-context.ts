@@ -13,11 +13,11 @@ import type { Replicas } from '../topology/quorum';
 export interface ClusterContext {
   /** The cluster's own chart, for objects without secrets. */
   readonly chart: Chart;
-  /** The cluster's name: the id of its chart. */
+  /** The cluster's name in the cloud and in backups: its prop `name`, or else the id of its chart. */
   readonly name: string;
   /**
-   * The folder of the cluster's output files. It is the path of the cluster in the app: its name, unless it is nested
-   * in another construct.
+   * The folder of the cluster's output files. It is its name, or the path of its construct if it is nested in another
+   * one and has no prop `name`.
    */
   readonly folder: string;
   /** Number of masters, as in the props. */

@@ -17,6 +17,7 @@ import { APPLY_SCRIPT, leavingHosts, writeApplyScript } from '../terraform/apply
 import { ClusterStacks } from '../terraform/cluster-stacks';
 import { setStateAddress } from '../terraform/state-address';
 import { writeConfigOf, writeEmptyConfig } from '../terraform/user-data';
+import { claimName, cloudFolderClaim } from '../topology/cluster-name';
 import { ComputeDisk } from './bindings/compute/compute-disk';
 import { ComputeInstance } from './bindings/compute/compute-instance';
 import { ComputePlacementGroup } from './bindings/compute/compute-placement-group';
@@ -147,6 +148,7 @@ export class YandexCloud implements IInfrastructure {
     this.props = { ...this.props, hostnamePrefix: this.props.hostnamePrefix ?? defaultHostnamePrefix(context) };
     const { network } = this.props;
     const { name: cluster, deployed } = context;
+    claimName(context.chart, () => cloudFolderClaim(this.props.folderId, cluster));
     const zones = planZones(this.props, context.masters, deployed);
     if (this.props.zones === undefined && deployed === undefined) writeAssumedZones(context, zones.ofNetwork);
     const hasStateLock = locksStates(deployed);

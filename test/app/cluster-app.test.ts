@@ -88,15 +88,14 @@ describe('the output of each caller', () => {
     expect(Object.keys(run({}))).toEqual(everything);
   });
 
-  test('cdk8s synth writes all but the stacks, cdktf synth only the stacks, and the bytes are the same', () => {
+  test('cdk8s synth writes everything, cdktf synth only the stacks, and the bytes are the same', () => {
     const all = run({});
     mkdirSync('cdk8s');
     process.chdir('cdk8s');
     const here = (files: Record<string, string>): Record<string, string> =>
       Object.fromEntries(Object.entries(files).filter(([path]) => path.startsWith('cdk8s/')));
     const byCdk8s = here(run({ CDK8S_OUTDIR: 'dist', CDK8S_RECORD_CONSTRUCT_METADATA: 'false' }));
-    const expected = everything.filter((path) => !path.startsWith('cdktf.out/'));
-    expect(byCdk8s).toEqual(Object.fromEntries(expected.map((path) => [`cdk8s/${path}`, all[path]])));
+    expect(byCdk8s).toEqual(Object.fromEntries(everything.map((path) => [`cdk8s/${path}`, all[path]])));
     mkdirSync('../cdktf');
     process.chdir('../cdktf');
     const byCdktf = Object.entries(run({ CDKTF_OUTDIR: 'cdktf.out' })).filter(([path]) => path.startsWith('cdktf/'));

@@ -24,6 +24,7 @@ afterEach(() => {
   process.chdir(start);
   ProcessWrites.isKept = true;
   delete process.env.CDK8S_OUTDIR;
+  delete process.env.CDKTF_OUTDIR;
 });
 
 const INSIDE = { outdir: 'out/prod/dist' };
@@ -96,20 +97,21 @@ describe('the folder that cdk8s empties', () => {
   });
 });
 
-it.each([[[]], [['--ordinary']]])('accept %j rejects the stacks that `cdk8s synth` has left behind', (words) => {
+it.each([[[]], [['--ordinary']]])('accept %j rejects stacks that `cdktf synth` has written alone', (words) => {
   const accept = (...more: string[]) =>
     kvorum('accept', ...more, '--output', 'kvorum.out', '--lock', 'kvorum.lock.json');
   synth(new ClusterApp());
   expect(accept('--adopt')).toMatchObject({ code: 0 });
   const lock = readFileSync('kvorum.lock.json', 'utf8');
-  process.env.CDK8S_OUTDIR = 'dist';
+  process.env.CDKTF_OUTDIR = 'cdktf.out';
   synth(new ClusterApp(), 2);
   expect(accept(...words)).toMatchObject({
     code: 1,
     err: expect.stringContaining("differ from the program's: prod-machines"),
   });
   expect(readFileSync('kvorum.lock.json', 'utf8')).toBe(lock);
-  delete process.env.CDK8S_OUTDIR;
+  delete process.env.CDKTF_OUTDIR;
+  process.env.CDK8S_OUTDIR = 'dist';
   synth(new ClusterApp(), 2);
   expect(accept(...words)).toMatchObject({ code: 0 });
 });

@@ -34,20 +34,20 @@ it.each([
     false,
   ],
 ])('checks whether the output is outdated when %s: %#', (_, change, expected) => {
-  rememberSynth('kvorum.out');
+  rememberSynth(['kvorum.out']);
   change();
   expect(isOutdated('kvorum.out')).toBe(expected);
 });
 
 it('tracks each output separately, and does not report unknown outputs as outdated', () => {
-  rememberSynth('kvorum.out');
+  rememberSynth(['kvorum.out']);
   writeFileSync('main.ts', 'second');
-  rememberSynth('preview/kvorum.out');
+  rememberSynth(['preview/kvorum.out']);
   expect(['kvorum.out', 'preview/kvorum.out', 'other'].map(isOutdated)).toEqual([true, false, false]);
 });
 
 it('leaves folders without node_modules alone', () => {
   process.chdir('parts');
-  rememberSynth('kvorum.out');
+  rememberSynth(['kvorum.out']);
   expect(entriesOf('.')).toEqual(['cluster.ts']);
 });

@@ -78,6 +78,5 @@ it("reports a coded error if the command's folder is gone", () => {
 
 it('prints warnings, as a synth does', () => {
   const app = program();
-  new MultiMasterCluster(app, 'test', { replicas: 3 });
-  expect(stderrOf(() => app.synth())).toContain('KV1509');
+  expect(stderrOf(() => app.synth())).toContain('KV2501');
 });

@@ -91,7 +91,7 @@ describe('the plan after an update', () => {
   /** The output of a program, as if the files of the folder had written it. */
   function synth(program: Program): string {
     const { kvorumOutdir } = changed(program, LOCK).app;
-    rememberSynth(kvorumOutdir);
+    rememberSynth([kvorumOutdir]);
     return kvorumOutdir;
   }
   function update(): void {
@@ -152,7 +152,7 @@ describe('the plan with a lock of format 1, which has no digest of the program',
 
   function planOf(maxPods?: number) {
     const { kvorumOutdir } = changed(program(maxPods), LOCK).app;
-    rememberSynth(kvorumOutdir);
+    rememberSynth([kvorumOutdir]);
     return kvorum('plan', '--output', kvorumOutdir);
   }
 

@@ -172,13 +172,13 @@ describe('kvorum accept', () => {
     process.chdir(folder());
     try {
       mkdirSync('node_modules');
-      rememberSynth(first.app.kvorumOutdir);
+      rememberSynth([first.app.kvorumOutdir]);
       writeFileSync('main.ts', 'changed');
       expect(accept(lock, first)).toMatchObject({
         code: 1,
         err: expect.stringContaining('older than the lock') as string,
       });
-      rememberSynth(first.app.kvorumOutdir);
+      rememberSynth([first.app.kvorumOutdir]);
       expect(accept(lock, first).code).toBe(0);
     } finally {
       process.chdir(before);

@@ -33,15 +33,10 @@ const configMap = (scope: Construct, id: string): void => {
 
 const printed = silentStderr();
 
-it('two clusters in one app each have the same objects, with one warning', () => {
+it('two clusters in one app each have the same objects, without a warning', () => {
   const app = ClusterApp.forTesting();
   cluster(app, 'eu', 1);
   cluster(app, 'us', 2);
-  const report = JSON.parse(app.render().find((f) => f.kind === 'report')?.text ?? '') as {
-    warnings: { code: string; given: string }[];
-  };
-  expect(report.warnings.map((w) => [w.code, w.given])).toEqual([['KV1509', 'eu, us']]);
-  Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
   app.synth();
   expect(printed()).toBe('');
 });

@@ -25,8 +25,8 @@ export class Dependencies {
   public readonly targets: readonly (readonly number[])[];
   /** Whether nothing in any chart depends on anything. */
   public readonly isEmpty: boolean;
-  /** Whether any chart depends on another: cdk8s then numbers the files. */
-  public readonly betweenCharts: boolean;
+  /** The charts that depend on another chart: cdk8s then numbers the files. */
+  public readonly dependentCharts: ReadonlySet<IConstruct>;
   /** For each chart and stack, those that have to be applied before it. */
   public readonly units: ReadonlyMap<number, ReadonlySet<number>>;
   /** Invalid dependencies. */
@@ -85,7 +85,7 @@ export class Dependencies {
 
     this.targets = targets;
     this.isEmpty = targets.every((list) => list.length === 0);
-    this.betweenCharts = chartPairs.length > 0;
+    this.dependentCharts = new Set(chartPairs.map(({ source }) => tree.at(source)));
     this.units = unitTargets;
     this.problems = problems;
   }

@@ -19,8 +19,7 @@ import type { RenderedDocument } from './render';
 
 /** Finds objects that would overwrite each other when all files of a cluster are applied. Each cluster is checked separately. */
 export function findDuplicateObjects(root: IConstruct, documents: readonly RenderedDocument[]): Finding[] {
-  const clusters = markedClusters(root);
-  const several = clusters.length > 1;
+  const several = markedClusters(root).length > 1;
   const first = new Map<string, ApiObject>();
   const findings: Finding[] = [];
   for (const { object, manifest } of documents) {
@@ -37,16 +36,7 @@ export function findDuplicateObjects(root: IConstruct, documents: readonly Rende
     const details = { message, fix: 'rename one of them, or acknowledge it when they go to different clusters' };
     findings.push({ type: APP.duplicateObject, scope: object, details });
   }
-  return several ? [...findings, clustersTogether(root, clusters)] : findings;
-}
-
-function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Finding {
-  const given = clusters.map(constructLabel).join(', ');
-  const message = `the app holds ${clusters.length} clusters, and their manifests are in one folder, so one kubectl apply would mix them`;
-  const fix =
-    "give each its own app, new ClusterApp({ outdir: 'dist/NAME', kvorumOutdir: 'out/NAME/kvorum.out', terraformOutdir: 'out/NAME/cdktf.out' }); " +
-    'or acknowledge this';
-  return { type: APP.clustersTogether, scope: root, details: { message, given, fix } };
+  return findings;
 }
 
 /**

@@ -4,6 +4,8 @@ import type { IConstruct } from 'constructs';
 
 import { serializeStream } from '../../core/output/yaml';
 import type { SecretValue } from '../../core/secrets/secret-value';
+import { namingOf } from '../../topology/cluster-name';
+import { manifestsFolderOf } from './manifests-folders';
 import type { Reveal } from './pending-file';
 import { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
@@ -20,10 +22,14 @@ export interface RenderedChart {
 export interface ManifestLayout {
   readonly type: YamlOutputType;
   readonly extension: string;
-  /** Whether file names start with the chart's number: cdk8s does so when any chart depends on another. */
-  readonly numbered: boolean;
+  /** The charts that depend on another. As in cdk8s, the files in their folder start with the number of their chart. */
+  readonly dependentCharts: ReadonlySet<IConstruct>;
   /** The secret needed to encrypt files with secrets. Undefined if they are written in plain text. */
   readonly encryptionSecret?: SecretValue | undefined;
+}
+
+interface FolderLayout extends ManifestLayout {
+  readonly numbered: boolean;
 }
 
 /**
@@ -34,6 +40,14 @@ export interface ManifestLayout {
  * secret also ends in `-secrets`.
  */
 export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout, markers: Markers): PendingFile[] {
+  return [...Map.groupBy(charts, ({ chart }) => manifestsFolderOf(chart))].flatMap(([folder, own]) => {
+    const numbered = own.some(({ chart }) => layout.dependentCharts.has(chart));
+    const files = layOutFolder(own, { ...layout, numbered }, markers);
+    return folder === '.' ? files : files.map((file) => file.with({ path: `${folder}/${file.path}` }));
+  });
+}
+
+function layOutFolder(charts: readonly RenderedChart[], layout: FolderLayout, markers: Markers): PendingFile[] {
   switch (layout.type) {
     case YamlOutputType.FILE_PER_APP:
       return filePerApp(charts, layout, markers);
@@ -63,7 +77,6 @@ export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout,
 
 function filePerApp(charts: readonly RenderedChart[], layout: ManifestLayout, markers: Markers): PendingFile[] {
   const { extension } = layout;
-  if (charts.length === 0) return [];
   const documents = charts.flatMap((c) => c.documents);
   const secret = documents.filter(isSecret);
   const holders = charts.filter((c) => c.documents.some(isSecret)).map((c) => c.chart);
@@ -80,7 +93,7 @@ interface FilePlan {
   readonly documents: RenderedDocument[];
 }
 
-function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, markers: Markers): PendingFile[] {
+function filePerChart(charts: readonly RenderedChart[], layout: FolderLayout, markers: Markers): PendingFile[] {
   const own = new Map<Chart, FilePlan>();
   charts.forEach(({ chart }, index) =>
     own.set(chart, { base: chartName(chart, index, layout), charts: new Set(), documents: [] }),
@@ -133,11 +146,17 @@ export function keepsFileName(chart: Chart, { type, encryptionSecret }: Manifest
 /** The sibling chart that holds a chart's secrets. */
 function secretsChartOf(chart: Chart): IConstruct | undefined {
   const { scope, root, id } = chart.node;
-  return scope === root ? root.node.tryFindChild(`${id}${SECRETS_SUFFIX}`) : undefined;
+  const name = namingOf(chart)?.name ?? (scope === root ? id : undefined);
+  return name === undefined ? undefined : root.node.tryFindChild(`${name}${SECRETS_SUFFIX}`);
 }
 
-function chartName(chart: Chart, index: number, layout: ManifestLayout): string {
-  const name = Names.toDnsLabel(chart);
+/** The name of a chart's file, without a number or an extension. */
+export function chartLabel(chart: IConstruct): string {
+  return namingOf(chart)?.name ?? Names.toDnsLabel(chart);
+}
+
+function chartName(chart: Chart, index: number, layout: FolderLayout): string {
+  const name = chartLabel(chart);
   return layout.numbered ? `${String(index).padStart(4, '0')}-${name}` : name;
 }
 

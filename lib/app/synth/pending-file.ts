@@ -33,6 +33,11 @@ const OWNER_ONLY = 0o600;
 
 /** A file that a synth is going to write. */
 export class PendingFile {
+  /** A text file that comes from no construct. */
+  public static ofApp(folder: OutputFolder, path: string, text: string): PendingFile {
+    return new PendingFile({ folder, path, kind: 'file', mode: 0o644, sources: [], secrets: [], produce: () => text });
+  }
+
   public readonly folder: OutputFolder;
   public readonly path: string;
   public readonly kind: OutputKind;
@@ -53,6 +58,12 @@ export class PendingFile {
     this.sources = props.sources;
     this.encryptedKeys = props.encryptedKeys;
     this.produce = props.produce;
+  }
+
+  /** A copy with another path or content. */
+  public with(changes: Partial<Pick<PendingFileProps, 'path' | 'produce'>>): PendingFile {
+    const { folder, path, kind, mode, sources, secrets, encryptedKeys, produce } = this;
+    return new PendingFile({ folder, path, kind, mode, sources, secrets, encryptedKeys, produce, ...changes });
   }
 
   /** Whether the written file holds a secret. */

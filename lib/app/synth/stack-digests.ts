@@ -4,13 +4,14 @@ import type { IConstruct } from 'constructs';
 
 import { digestOf } from '../../core/digest';
 import { markedClusterOf } from '../../topology/cluster-mark';
+import { nameOf } from '../../topology/cluster-name';
 import { STACK_DIGEST_FILE, STACK_LIST_FILE } from '../../topology/stack-list';
 import type { OutputPlaces } from '../writer/output';
 import { PendingFile } from './pending-file';
 
 /**
  * The files by which `apply.sh` and `kvorum accept` notice stacks of another synth: a digest in each stack of a cluster,
- * and a list of them among the cluster's files. `cdk8s synth` writes only the list, and `cdktf synth` only the stacks.
+ * and a list of them among the cluster's files. `cdktf synth` writes only the stacks.
  */
 export function stackDigestFiles(
   stacks: readonly IConstruct[],
@@ -25,7 +26,7 @@ export function stackDigestFiles(
     digestOf(JSON.stringify((filesOfStacks.get(node.id) ?? []).map((file) => [file.path, file.publicHash()])), 16);
   return [...Map.groupBy(stacks, markedClusterOf)].flatMap(([cluster, own]) => {
     if (cluster === undefined) return [];
-    const { path } = cluster.node;
+    const path = nameOf(cluster);
     const folder = relative(join(places.files, path), join(places.terraform, 'stacks'));
     const list = (): string =>
       [`# ${folder}`, ...own.map((stack) => `${stack.node.id} ${digestOfStack(stack)}`)].join('\n');

@@ -2,6 +2,7 @@ import { Chart } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { constructsOf, markedClusters, membersOf } from '../../topology/cluster-mark';
+import { nameOf } from '../../topology/cluster-name';
 import type { CloudCommands, ClusterStep, StepWord, Teardown } from '../../topology/cluster-step';
 import { stepsOf } from '../../topology/cluster-step';
 
@@ -10,7 +11,7 @@ export interface StepPhase extends Pick<
   ClusterStep,
   'creates' | 'delivers' | 'needs' | 'check' | 'listChanges' | 'listMasters'
 > {
-  /** The path of the cluster and the id of the step. */
+  /** The name of the cluster and the id of the step. */
   readonly path: string;
   readonly kind: 'step';
   readonly title: string;
@@ -42,7 +43,7 @@ export function stepPhases(root: IConstruct): readonly StepPhase[] {
 function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
   const { id, title, where, hosts = [], once = false, run, files = [], applies = [], after = [], until } = step;
   const { creates, delivers, needs, check } = step;
-  const pathOf = (step: string): string => `${cluster.node.path}:${step}`;
+  const pathOf = (step: string): string => `${nameOf(cluster)}:${step}`;
   return {
     path: pathOf(id),
     kind: 'step',

@@ -29,6 +29,7 @@ import { planPhases } from './phases';
 import type { RenderedDocument } from './render';
 import { Renderer } from './render';
 import { applyRevision } from './revised-chart';
+import type { SharedPlaces } from './shared-places';
 import { stackDigestFiles } from './stack-digests';
 import type { StepPhase } from './step-phases';
 import { stepPhases } from './step-phases';
@@ -48,6 +49,7 @@ export interface SynthesisOptions {
   readonly resolver: ValueResolver;
   readonly host: TerraformHost;
   readonly places: OutputPlaces;
+  readonly sharedPlaces: SharedPlaces;
   /** Whether cdktf started the synth: it reads a manifest afterwards, even without stacks. */
   readonly isCalledByCdktf: boolean;
   /** Whether an object may move to a secret file only with an acknowledgement. */
@@ -99,7 +101,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
       documents: rendered.documents.filter(({ object }) => !spent.has(object)),
     }));
     const { type, extension, encryptionSecret } = options;
-    const layout = { type, extension, encryptionSecret, numbered: dependencies.betweenCharts };
+    const layout = { type, extension, encryptionSecret, dependentCharts: dependencies.dependentCharts };
     const files = toPendingFiles(tree.constructs);
     const pending = [
       ...layOut(charts, layout, markers),
@@ -111,7 +113,8 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     if (options.recordConstructMetadata) pending.push(constructMetadata(charts));
     const plain = validatePlainSecrets(made, layout, options.asksBeforeMoves);
     const duplicates = findDuplicateObjects(app, [...documents.values()]);
-    const extra = [...earlier, ...stacks.findings, ...plain.findings, ...duplicates];
+    const shared = options.sharedPlaces.take(app, options.places);
+    const extra = [...earlier, ...stacks.findings, ...plain.findings, ...duplicates, ...shared];
     const collected = collectFindings(app, extra, tree.constructs);
     const findings = { ...collected, warnings: [...collected.warnings].sort(byPathAndCode) };
     const plan = planPhases(tree, dependencies, chartNumbers, pending);

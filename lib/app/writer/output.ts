@@ -16,40 +16,37 @@ import { LIST_NAME } from './written-list';
 export type OutputPlaces = Readonly<Record<OutputFolder, string>>;
 
 /**
- * The command that runs the program. cdk8s and cdktf each set an environment variable, and read their own folder
- * afterwards.
- *
- * - `cdk8s`: everything except the stacks is written.
- * - `cdktf`: only the stacks are written.
- * - `nobody`: the program is run directly, and everything is written.
- */
-export type Caller = 'cdk8s' | 'cdktf' | 'nobody';
-
-/**
  * The folders that a run may write to, grouped by the list of written files that they share. A cdktf run must not touch
  * the other folders.
  *
+ * @param onlyStacks Whether `cdktf synth` runs the program.
  * @param hasStacks Whether there are files for the stacks folder. If there never were any, the folder is not ours.
  */
-export function outputsOf(places: OutputPlaces, caller: Caller, hasStacks: boolean): Output[] {
+export function outputsOf(places: OutputPlaces, onlyStacks: boolean, hasStacks: boolean): Output[] {
   const outputs: Output[] = [];
-  if (caller !== 'cdktf') outputs.push({ home: places.files, folders: [places.manifests, places.files] });
-  if (caller !== 'cdk8s' && (hasStacks || existsSync(join(places.terraform, LIST_NAME)))) {
+  if (!onlyStacks) outputs.push({ home: places.files, folders: [places.manifests, places.files] });
+  if (hasStacks || existsSync(join(places.terraform, LIST_NAME))) {
     outputs.push({ home: places.terraform, folders: [places.terraform] });
   }
   return outputs;
 }
 
-/** The files to be written: a writer for each list of written files. */
+/**
+ * The files to be written: a writer for each list of written files.
+ *
+ * @param owns Whether the run may replace or remove a file of an earlier synth.
+ */
 export function writersOf(
   app: object,
   places: OutputPlaces,
   outputs: readonly Output[],
   pending: readonly PendingFile[],
   reveal: Reveal,
+  owns: (folder: OutputFolder, path: string) => boolean,
 ): Writer[] {
   const content = (folder: OutputFolder): FolderContent => ({
     name: places[folder],
+    owns: (path) => owns(folder, path),
     isKept: folder === 'manifests' && isEmergency(),
     files: pending
       .filter((d) => d.folder === folder)

@@ -26,6 +26,8 @@ export interface FolderContent {
   readonly files: readonly FileToWrite[];
   /** Whether the folder stays as it is. */
   readonly isKept?: boolean;
+  /** Whether a file of an earlier synth belongs to this run. The others stay, also in the list. @default - all do */
+  readonly owns?: (path: string) => boolean;
 }
 
 /** A warning about the folders. */
@@ -107,14 +109,17 @@ export class Writer {
    */
   public constructor(
     private readonly shownHome: string,
-    contents: readonly [FolderContent, ...FolderContent[]],
+    private readonly contents: readonly [FolderContent, ...FolderContent[]],
     private readonly owner: object,
   ) {
     this.home = resolve(shownHome);
     this.list = new WrittenList(this.home, this.keyOf(contents[0].name));
     this.folders = contents
       .filter(({ isKept }) => isKept !== true)
-      .map(({ name, files }) => new OutputFolder(name, files, this.list.before(this.keyOf(name))));
+      .map(({ name, files, owns = () => true }) => {
+        const before = this.list.before(this.keyOf(name));
+        return new OutputFolder(name, files, { ...before, files: filterPaths(before.files, owns) });
+      });
   }
 
   /** The absolute paths of all files that earlier runs of any app wrote. */
@@ -181,7 +186,7 @@ export class Writer {
       return { folder, apart, ...stageFolder(folder, apart ? new StagedFiles(own) : staged, needed) };
     });
     this.records = new Map(
-      this.folders.map((folder) => [this.keyOf(folder.name), folderRecord(folder, [...lock.made, ...needed.all])]),
+      this.folders.map((folder) => [this.keyOf(folder.name), this.recordOf(folder, [...lock.made, ...needed.all])]),
     );
     const { open, secret } = this.list.texts(this.records);
     const shownHome = relative(process.cwd(), this.home);
@@ -218,6 +223,15 @@ export class Writer {
     return { commit, writeDown: () => writeJournal(run, journal, isSynced) };
   }
 
+  private recordOf(folder: OutputFolder, made: readonly string[]): FolderRecord {
+    const { owns = (): boolean => true } = this.contents.find(({ name }) => name === folder.name)!;
+    const earlier = this.list.hashes(this.keyOf(folder.name));
+    const record = folderRecord(folder, made);
+    const withOthers = (key: 'open' | 'secret'): ReadonlyMap<string, string> =>
+      new Map([...filterPaths(earlier[key], (path) => !owns(path)), ...record[key]]);
+    return { ...record, open: withOthers('open'), secret: withOthers('secret') };
+  }
+
   private finish(): void {
     for (const folder of this.folders) {
       const { open, secret } = this.records.get(this.keyOf(folder.name))!;
@@ -241,6 +255,10 @@ export class Writer {
 export function folderKey(home: string, name: string): string {
   const key = relative(home, resolve(name)).split(sep).join('/');
   return key === '' ? '.' : key;
+}
+
+function filterPaths(hashes: ReadonlyMap<string, string>, test: (path: string) => boolean): Map<string, string> {
+  return new Map([...hashes].filter(([path]) => test(path)));
 }
 
 interface StagedFile {

@@ -77,6 +77,12 @@ export class WrittenList {
     return { files, made: [...new Set(made)] };
   }
 
+  /** The hashes of the files that this app wrote to a folder earlier. */
+  public hashes(folder: string): Pick<FolderRecord, 'open' | 'secret'> {
+    const filesIn = (list: Apps): ReadonlyMap<string, string> => list.get(this.app)?.get(folder)?.files ?? new Map();
+    return { open: filesIn(this.open), secret: filesIn(this.secret) };
+  }
+
   /** The absolute paths of the files that any app is known to have written. */
   public known(): ReadonlySet<string> {
     const folders = [...this.open.values(), ...this.secret.values()].flatMap((app) => [...app]);

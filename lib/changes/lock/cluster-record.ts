@@ -111,6 +111,18 @@ export interface ClusterRecord {
    * @default - none
    */
   readonly defaulted?: readonly string[];
+  /**
+   * The path of its construct, by which a synth notices that `name` was changed or removed.
+   *
+   * @default - it is the cluster's name
+   */
+  readonly construct?: string;
+  /**
+   * The folder of its manifests below the app's `outdir`. It stays when other clusters come and go.
+   *
+   * @default - `outdir` itself
+   */
+  readonly manifestsFolder?: string;
   /** Its distribution, for example `Deckhouse`. */
   readonly platform: string;
   /**
@@ -272,6 +284,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   tracked: optional(map(list(text()))),
   unknown: optional(list(text())),
   defaulted: optional(list(text())),
+  construct: optional(text()),
+  manifestsFolder: optional(text()),
   platform: required(text()),
   version: optional(text()),
   kubernetes: optional(text()),

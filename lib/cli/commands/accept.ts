@@ -47,7 +47,7 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
   }
   // A wrong name must not be noticed only after the first lock has changed.
   if (places.length > 1 && readsOutput(values)) clustersAt(places);
-  const outdated = new Set(places.filter(({ output }) => readsOutput(values) && isOutdated(output)));
+  const outdated = new Set(places.filter(({ output, names }) => readsOutput(values) && isOutdated(output, names)));
   if (outdated.size > 0) {
     err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }

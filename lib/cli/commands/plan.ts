@@ -66,7 +66,7 @@ export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: 
   const lock = Lock.read(places.lock);
   if (lock === undefined) throw noLock(places);
   const clusters = synthesizedClusters(values, positionals);
-  if (isOutdated(places.output)) {
+  if (isOutdated(places.output, positionals)) {
     err.write(
       'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
     );

@@ -4,7 +4,7 @@
  */
 export const EMERGENCY = 'KVORUM_PLAN_EMERGENCY';
 
-/** The file that marks the output of such a run. */
+/** The file that marks a cluster's output of such a run. */
 export const EMERGENCY_FILE = 'emergency.txt';
 
 /** Errors that cannot be acknowledged, but that a running cluster may have lived with. */

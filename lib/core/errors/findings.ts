@@ -5,6 +5,7 @@ import { hasPlaceholder } from '../secrets/secret-value';
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { describe, KvorumError, raise } from './error';
+import { toFailures } from './failing-warnings';
 import type { AcknowledgedFinding, Finding, FindingCheck, FindingSet } from './finding';
 import { problemOf, qualifiedCode } from './finding';
 import type { FindingType } from './finding-type';
@@ -303,6 +304,8 @@ function validateAlone(findings: Findings, scope: IConstruct): string[] {
   if (collecting.has(root)) return [];
   const { findings: found, errors } = findings._collect();
   const set = classifyFindings([], found);
+  const failures = toFailures(set.warnings);
+  if (failures.length > 0) return [...errors, ...set.errors, ...failures].map((e) => e.message);
   const seen = printed.get(root) ?? new Set<string>();
   printed.set(root, seen);
   for (const text of set.warnings.map(formatWarning)) {

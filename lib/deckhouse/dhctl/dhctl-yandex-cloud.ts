@@ -15,6 +15,7 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
 import type { SettingsSource } from '../../roles/settings';
 import { readSettings } from '../../roles/settings';
+import { claimName, cloudFolderClaim } from '../../topology/cluster-name';
 import type { YandexZone } from '../../yandex/facts/zones';
 import { DECKHOUSE } from '../codes';
 import type {
@@ -210,6 +211,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       ...checkUnknownFields(arbiter, 'arbiter'),
       ...checkMigration(this.props, DeckhouseRelease.find(context.chart)),
     ]);
+    claimName(context.chart, () => cloudFolderClaim(folderID, prefix));
     checkArbiter(context, arbiter);
     if (migrated === undefined) reportUnknownMigration(context);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];

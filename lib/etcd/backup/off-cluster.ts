@@ -4,7 +4,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { Schema } from '../../core/schema/schema';
 import { instance, integer, object, optional, required } from '../../core/schema/schema';
 import { markedClusterOf } from '../../topology/cluster-mark';
-import { safeClusterName } from '../../topology/cluster-name';
+import { safeClusterName, shortNameOf } from '../../topology/cluster-name';
 import { validateImage } from '../image';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import type { StorageAccess } from './storage-access';
@@ -95,7 +95,7 @@ export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Varia
 /** The `cluster` of a construct's transports. */
 export function clusterNameOf(scope: IConstruct): string | undefined {
   const cluster = markedClusterOf(scope);
-  return cluster && safeClusterName(cluster.node.id);
+  return cluster && safeClusterName(shortNameOf(cluster));
 }
 
 /** The name in the owner of copies whose backup is not part of a cluster. */

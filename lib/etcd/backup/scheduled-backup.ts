@@ -2,7 +2,9 @@ import type { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { markedClusterOf } from '../../topology/cluster-mark';
+import { claimName, safeClusterName, shortNameOf } from '../../topology/cluster-name';
 import type { IOffClusterCopy } from './off-cluster';
+import { identifyStorage } from './storage-access';
 
 /** A CronJob that makes or copies backups. */
 export interface ScheduledBackup {
@@ -22,7 +24,13 @@ export function onScheduledBackup(cluster: IConstruct, listener: (backup: Schedu
 /** Registers a backup with its cluster, if it is in one. */
 export function registerScheduledBackup(backup: ScheduledBackup): void {
   const cluster = markedClusterOf(backup.cronJob);
-  if (cluster !== undefined) listeners.get(cluster)?.(backup);
+  if (cluster === undefined) return;
+  listeners.get(cluster)?.(backup);
+  claimName(cluster, () => {
+    const storage = identifyStorage(backup.offCluster?._access);
+    const key = `${storage}\0${safeClusterName(shortNameOf(cluster))}`;
+    return storage === undefined ? undefined : { place: 'one backup storage', key };
+  });
 }
 
 const defaults = new WeakMap<IConstruct, IConstruct>();

@@ -49,6 +49,17 @@ export function variableValue(value: string | SecretValue): SecretValue | string
   return typeof value === 'string' ? value : SecretValue.combine([value], ([text = '']) => text.replace(/\r?\n$/, ''));
 }
 
+const LOCATION = /(?:REPOSITORY|ENDPOINT|_URL|_HOST|_REMOTE)$/;
+
+/** What tells a storage from others, without reading a secret. Undefined if the program does not say where it is. */
+export function identifyStorage(access: StorageAccess | undefined): string | undefined {
+  const { destination = [], environment = {} } = access ?? {};
+  const variables = Object.entries(environment)
+    .filter(([name]) => LOCATION.test(name))
+    .map(([name, value]) => `${name}=${typeof value === 'string' ? value : value.source}`);
+  return [destination, variables.sort()].flat().join('\n') || undefined;
+}
+
 const sources = new WeakMap<IConstruct, StorageAccess>();
 
 /** Creates the storage's Secret, if the program has its contents. Backups in one chart and namespace share it. */

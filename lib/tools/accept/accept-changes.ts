@@ -80,12 +80,12 @@ export function acceptChanges(
       `there is no ${lockPath(values)}: run \`kvorum accept --adopt\` to create it from the running clusters`,
     );
   }
-  if (existsSync(join(outputPath(values), EMERGENCY_FILE))) {
+  const clusters = synthesizedClusters(values, names);
+  if (clusters.some(({ folder }) => existsSync(join(folder, EMERGENCY_FILE)))) {
     throw new CommandError(
       `${outputPath(values)} was written for an emergency: fix the program's errors, and run it again`,
     );
   }
-  const clusters = synthesizedClusters(values, names);
   const { context } = values;
   if (context !== undefined && clusters.length > 1) {
     throw new UsageError(

@@ -21,7 +21,7 @@ export function rejectOutdatedStacks(name: string, folder: string): void {
   if (outdated.length === 0) return;
   throw new CommandError(
     `nothing was accepted: in ${stacks}, these stacks of ${name} differ from the program's: ${outdated.join(', ')}. ` +
-      'Run the program without cdk8s or cdktf, so that it writes everything, and apply the stacks',
+      'Run `cdk8s synth` or the program itself, so that it writes everything, and apply the stacks',
   );
 }
 

@@ -87,7 +87,8 @@ export function synthesizeCluster(
   err: TextSink,
   isEmergency = false,
 ): Promise<ClusterOutput> {
-  return planProgram(program, { folder: '.', seconds, writesOutput: true, isEmergency }, err, (apps) => {
+  const writes = name === undefined ? 'the only one' : [name];
+  return planProgram(program, { folder: '.', seconds, writes, isEmergency }, err, (apps) => {
     const cluster = selectOneCluster(apps, name);
     return readOutput(cluster, cluster.app);
   });

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 
 import { isOutdated } from '../../app/last-synth';
+import type { OutputRequest } from '../../app/planned-app';
 import { openRuns } from '../../changes/journal';
 import { digestOfCluster } from '../../changes/lock/revision';
 import { readOwner } from '../../changes/owner';
@@ -89,13 +90,17 @@ class OutputSearch {
     }
   }
 
+  private get requested(): OutputRequest {
+    return this.names.length === 0 ? 'all' : this.names;
+  }
+
   /** Without an earlier output, as in a new checkout, only the program can write the scripts. Undefined if it fails again. */
   private async writeForEmergency(): Promise<readonly UsableOutput[] | undefined> {
     const read = (apps: readonly AppPlan[]): readonly UsableOutput[] | undefined => {
       if (apps.some(({ errors }) => errors.length > 0)) return undefined;
       return selectClusters(apps.flatMap(plannedOutputs), this.names).map((cluster) => checkOutput(cluster, cluster));
     };
-    const outputs = await this.run(programOf(this.files)!, { writesOutput: true, isEmergency: true }, read).catch(
+    const outputs = await this.run(programOf(this.files)!, { writes: this.requested, isEmergency: true }, read).catch(
       (e: unknown) => void this.noteFailure(e, ''),
     );
     if (outputs !== undefined) this.err.write(EMERGENCY_NOTE);
@@ -141,7 +146,7 @@ class OutputSearch {
   /** @param obstacle Why the program cannot tell. Undefined if it was not run. */
   private withoutProgram(obstacle: string | undefined): readonly UsableOutput[] {
     const { files, names, err } = this;
-    const changed = isOutdated(outputPath(files))
+    const changed = isOutdated(outputPath(files), names)
       ? 'The program has changed since its last successful synth.'
       : undefined;
     const reason = obstacle ?? changed;
@@ -176,7 +181,7 @@ class OutputSearch {
       return 'The output is outdated, but another kvorum command is using it.';
     }
     // The plan has compiled it.
-    return this.run({ ...program, compiler: undefined }, { writesOutput: true }, () => undefined).catch(
+    return this.run({ ...program, compiler: undefined }, { writes: this.requested }, () => undefined).catch(
       (e: unknown) => {
         const summary = this.noteFailure(e, 'The output is outdated, and the synth fails:');
         const lines = this.messages.trimEnd().split('\n');

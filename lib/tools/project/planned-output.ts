@@ -23,7 +23,6 @@ const COMPARED = ['shape.json', 'plan.json', LOGIN_FILE, `runbooks/${IDENTITY_FI
 /** Compares the plan of an app with its output folder. */
 export function plannedOutputs(app: AppPlan): readonly PlannedOutput[] {
   const lockPath = app.lock === null ? '' : relative('.', app.lock);
-  const mayBeCurrent = app.errors.length === 0 && !isOutdated(app.output);
   return clustersBelow(app.folder).map((planned) => {
     const folder = join(app.output, planned.name);
     const isSame = (file: string): boolean => readText(join(folder, file)) === readText(join(planned.folder, file));
@@ -32,7 +31,7 @@ export function plannedOutputs(app: AppPlan): readonly PlannedOutput[] {
       folder,
       lockPath,
       deployed: app.lock === null ? undefined : readEntry(lockPath, planned),
-      isCurrent: mayBeCurrent && [...COMPARED, ...ownerFiles(folder)].every(isSame),
+      isCurrent: app.errors.length === 0 && !isOutdated(folder) && [...COMPARED, ...ownerFiles(folder)].every(isSame),
     };
   });
 }

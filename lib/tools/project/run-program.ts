@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import type { PlannedApp } from '../../app/planned-app';
+import type { OutputRequest, PlannedApp } from '../../app/planned-app';
 import { PLAN_FOLDER, PLAN_OUTPUT, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
 import { EMERGENCY } from '../../core/errors/emergency';
@@ -28,11 +28,11 @@ export interface AppPlan extends PlannedApp {
 /** Options of `planProgram`. */
 export interface ProgramOptions extends Omit<ShellOptions, 'env'> {
   /**
-   * Whether the program also writes its output, with its secrets.
+   * The clusters whose output the program also writes, with their secrets.
    *
-   * @default false
+   * @default - none
    */
-  readonly writesOutput?: boolean;
+  readonly writes?: OutputRequest;
   /**
    * Whether apps with errors are read too. Their plans may be incomplete.
    *
@@ -70,7 +70,7 @@ export async function planProgram<T>(
     try {
       const requests = {
         [PLAN_FOLDER]: place,
-        [PLAN_OUTPUT]: options.writesOutput === true ? '1' : '',
+        [PLAN_OUTPUT]: JSON.stringify(options.writes) ?? '',
         [EMERGENCY]: options.isEmergency === true ? '1' : '',
       };
       await run(command, { ...options, env: { ...env, ...requests, ...styleVariables(styleOf(err)) } }, err);

@@ -30,19 +30,19 @@ export interface SynthMismatch {
  */
 export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonly string[]): readonly SynthMismatch[] {
   const outputs = new Set(apps.filter(({ isOfLock }) => isOfLock).map(({ places }) => places.output));
-  return [...outputs]
-    .filter((output) => hasSameSources(output) === true)
-    .flatMap((output) => {
-      const writers = apps.filter(({ places }) => places.output === output);
-      try {
-        const clusters = clustersBelow(output).filter(({ name }) => names.length === 0 || names.includes(name));
-        return clusters.flatMap((cluster) => compareCluster(writers, cluster) ?? []);
-      } catch (e) {
-        // The command does not need the old output, so a damaged one must not stop it.
-        if (e instanceof CommandError) return [];
-        throw e;
-      }
-    });
+  return [...outputs].flatMap((output) => {
+    const writers = apps.filter(({ places }) => places.output === output);
+    try {
+      const clusters = clustersBelow(output)
+        .filter(({ name }) => names.length === 0 || names.includes(name))
+        .filter(({ folder }) => hasSameSources(folder) === true);
+      return clusters.flatMap((cluster) => compareCluster(writers, cluster) ?? []);
+    } catch (e) {
+      // The command does not need the old output, so a damaged one must not stop it.
+      if (e instanceof CommandError) return [];
+      throw e;
+    }
+  });
 }
 
 /** Explains mismatches, and what to do about them. */
