@@ -2,7 +2,7 @@ import { onceFor } from '../../core/once-for';
 import type { AnySchema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
-import { SecretValue } from '../../core/secrets/secret-value';
+import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 
 /**
  * The part of JSON Schema in which `kvorum import-modules` describes a module's settings. A keyword that is left out
@@ -29,8 +29,6 @@ export interface ModuleSchema {
   readonly minItems?: number;
   /** The greatest number of items. */
   readonly maxItems?: number;
-  /** Whether the items must differ. */
-  readonly uniqueItems?: boolean;
   /** The lowest number. */
   readonly minimum?: number;
   /** The highest number. */
@@ -43,7 +41,10 @@ export interface ModuleSchema {
   readonly maxLength?: number;
 }
 
-const SECRET = instance('a SecretValue', (value) => SecretValue.isSecretValue(value));
+// A rendered object has placeholders for its secrets.
+const SECRET = instance('a SecretValue', (value) =>
+  typeof value === 'string' ? hasPlaceholder(value) : SecretValue.isSecretValue(value),
+);
 
 /** The same schema in the form that the checker reads. */
 export const toCheckedSchema: (schema: ModuleSchema) => AnySchema = onceFor((schema): AnySchema => {
@@ -62,8 +63,8 @@ export const toCheckedSchema: (schema: ModuleSchema) => AnySchema = onceFor((sch
     case 'boolean':
       return { type: 'boolean' };
     case 'array': {
-      const { items = {}, minItems, maxItems, uniqueItems: unique } = schema;
-      return { type: 'list', item: toCheckedSchema(items), minItems, maxItems, unique };
+      const { items = {}, minItems, maxItems } = schema;
+      return { type: 'list', item: toCheckedSchema(items), minItems, maxItems };
     }
     case 'object':
       return toObjectSchema(schema);

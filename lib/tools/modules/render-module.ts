@@ -51,7 +51,7 @@ export async function renderModule(source: ModuleSource, warn: (message: string)
   const text = `${GENERATED_MARK}
 /* eslint-disable */
 import type { Construct } from 'constructs';
-${hasString(schema) ? "import type { SecretValue } from 'kvorum';\n" : ''}import type { ModuleDefinition, TypedModuleConfigProps } from 'kvorum/deckhouse';
+${hasString(schema) ? "import type { SecretValue } from 'kvorum';\n" : ''}import type { ModuleDefinition, ModuleSchema, TypedModuleConfigProps } from 'kvorum/deckhouse';
 import { TypedModuleConfig } from 'kvorum/deckhouse';
 
 /** Version ${version} of the settings of the module ${name}. */
@@ -73,7 +73,7 @@ export class ${stem}Module extends TypedModuleConfig {
 const MODULE: ModuleDefinition = {
   name: '${name}',
   version: ${version},
-  schema: ${JSON.stringify(withoutNotes(schema))},
+  schema: ${JSON.stringify(withoutNotes(schema))} as ModuleSchema,
 };
 `;
   return { name, version, className: `${stem}Module`, text: escapeInvisible(text) };

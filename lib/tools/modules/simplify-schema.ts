@@ -149,7 +149,6 @@ function schemaOfType(type: NonNullable<ModuleSchema['type']>, node: Fields, sim
     ...Object.fromEntries(limits),
     ...(type === 'string' && typeof node.pattern === 'string' ? { pattern: node.pattern } : {}),
     ...(type === 'array' ? { items: { ...simplify(node.items), nullable: undefined } } : {}),
-    ...(type === 'array' && node.uniqueItems === true ? { uniqueItems: true } : {}),
   };
 }
 

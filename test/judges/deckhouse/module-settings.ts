@@ -10,7 +10,11 @@ import { judge, shared } from '../shared';
  * @returns For each, why Deckhouse rejects it, or an empty string.
  */
 export function judgeAllSettings(schemas: string, module: string, all: readonly unknown[]): readonly string[] {
-  const schema = shared('upstream', 'deckhouse', schemas, 'openapi', `${module}.config-values.yaml`);
+  return judgeBySchema(shared('upstream', 'deckhouse', schemas, 'openapi', `${module}.config-values.yaml`), all);
+}
+
+/** Like `judgeAllSettings`, for the path of any config-values.yaml. */
+export function judgeBySchema(schema: string, all: readonly unknown[]): readonly string[] {
   const options = { input: JSON.stringify(all), encoding: 'utf8', maxBuffer: 1 << 30 } as const;
   return JSON.parse(execFileSync(judge('module-settings'), [schema], options)) as string[];
 }
