@@ -383,4 +383,14 @@ export const CLOUD = {
     fix: 'let Calico use VXLAN for all traffic, and set `podNetworkPorts: [4789]`',
     source: "the network requirements of Calico; the library's security groups",
   }),
+  partialLabels: defineFinding('yandex', {
+    code: 'KV7131',
+    level: 'warning',
+    title: 'some cloud resources cannot have a label',
+    explanation:
+      'Labels of machines, disks and security groups may contain `.`, `/`, `\\` and `@`. Those of networks and load ' +
+      'balancers may not, so these resources get only the other labels.',
+    fix: 'replace these characters with - or _',
+    source: 'the API reference of Yandex Cloud',
+  }),
 } as const;

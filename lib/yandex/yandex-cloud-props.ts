@@ -22,6 +22,7 @@ import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
 import type { NodeOptions } from '../topology/host';
 import { NODE_OPTIONS } from '../topology/node-options';
+import { LABELS } from './bindings/terms';
 import type { YandexPlatform } from './facts/platforms';
 import { YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexQuotas } from './facts/quotas';
@@ -258,7 +259,8 @@ export interface YandexCloudProps {
    */
   readonly retired?: readonly string[];
   /**
-   * Labels of all machines in the cloud.
+   * Labels of the cloud resources that the cluster creates: machines, etcd disks, the network, security groups and load
+   * balancers. Terraform cannot label boot disks. For the labels of Kubernetes nodes, see `nodeLabels`.
    *
    * @default - none
    */
@@ -336,7 +338,7 @@ export const YANDEX_CLOUD = object<YandexCloudProps>(
     backend: optional(instance('a function that makes the backend of a stack', (value) => typeof value === 'function')),
     replacing: optional(HOST),
     retired: optional(list(HOST, { maxItems: 1 })),
-    labels: optional(map(text())),
+    labels: optional(LABELS),
   },
   [exactlyOneOf('imageId', 'imageFamily')],
 );

@@ -25,6 +25,8 @@ import { DataYandexComputeImage } from './bindings/compute/data-yandex-compute-i
 import { YandexProvider } from './bindings/yandex-provider';
 import { bootNotes } from './boot-notes';
 import { cloudFacts } from './cloud-facts';
+import type { Labels } from './cloud-labels';
+import { planLabels } from './cloud-labels';
 import { CLOUD } from './codes';
 import { describeCloud } from './describe-cloud';
 import { excludeFromZoneCheck, reportFullZone } from './full-zone';
@@ -158,12 +160,15 @@ export class YandexCloud implements IInfrastructure {
       this.props.backend?.(stack);
       if (hasStateLock) lockState(stack);
     });
+    const hasBalancer = this.props.publicApi === true || this.props.workers?.balancer !== undefined;
+    const labels = planLabels(context.chart, this.props.labels, hasBalancer || !isExisting(network));
     const stack = stacks.add('network');
     const own = isExisting(network)
       ? network
       : new YandexNetwork(stack, 'network', {
           name: cluster,
           zones: zones.ofNetwork,
+          labels: labels.plain,
           ...network,
         });
     const all = plannedMachines(this.props, own, context.masters, zones, deployed);
@@ -173,9 +178,10 @@ export class YandexCloud implements IInfrastructure {
     if (unknown !== undefined) Findings.of(context.chart).report(CLOUD.unknownZones, unknown);
     const masters = all.filter(({ host }) => host.role === 'master');
     const workers = all.filter(({ host }) => host.role === 'worker');
-    const access = addAccess(stack, this.props, { cluster, networkId: own.networkId }, all);
+    const access = addAccess(stack, this.props, { cluster, networkId: own.networkId, labels }, all);
     compareNetworkUsers(context, own.networkId, this.props, all);
-    const placementGroupId = masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`);
+    const placementGroupId =
+      masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`, labels.all);
     const staying = workers.map(({ host }) => host.name);
     const leaving = leavingMachines(zones, own, context, staying);
     this.settingsSource = () => yandexCloudSettings(this.props, all);
@@ -317,10 +323,10 @@ function imageIdIn(stack: TerraformStack, { imageId, imageFamily }: YandexCloudP
   return imageId ?? new DataYandexComputeImage(stack, 'image', { family: imageFamily, folderId: 'standard-images' }).id;
 }
 
-function spreadGroup(stack: TerraformStack, name: string): string {
+function spreadGroup(stack: TerraformStack, name: string, labels: Labels): string {
   // The provider neither imports nor updates the strategy, so an imported group would fail every apply.
   const lifecycle = { ignoreChanges: ['placement_strategy_spread'] };
-  const group = new ComputePlacementGroup(stack, 'masters', { name, placementStrategySpread: true, lifecycle });
+  const group = new ComputePlacementGroup(stack, 'masters', { name, labels, placementStrategySpread: true, lifecycle });
   setStateAddress(group, name);
   return group.id;
 }

@@ -2,6 +2,7 @@ import type { TerraformStack } from 'cdktf';
 import { TerraformOutput } from 'cdktf';
 
 import type { DistributionPlan } from '../../roles/plans';
+import type { CloudLabels } from '../cloud-labels';
 import type { MachinePlace, PlannedMachine } from '../planned-machines';
 import type { YandexCloudProps } from '../yandex-cloud-props';
 import { ApiLoadBalancer } from './api-load-balancer';
@@ -24,7 +25,11 @@ const API_PORT = 6443;
 export function addAccess(
   stack: TerraformStack,
   props: YandexCloudProps,
-  { cluster, networkId }: { readonly cluster: string; readonly networkId: string },
+  {
+    cluster,
+    networkId,
+    labels,
+  }: { readonly cluster: string; readonly networkId: string; readonly labels: CloudLabels },
   machines: readonly PlannedMachine[],
 ): ClusterAccess {
   const { apiClients, sshClients, podNetworkPorts, publicApi = false, publicApiAddress: publicAddress } = props;
@@ -34,15 +39,22 @@ export function addAccess(
     apiClients,
     sshClients,
     podNetworkPorts,
+    labels: labels.all,
     ...(publicApi ? { balancedPort: API_PORT } : {}),
   });
   const api = publicApi
-    ? new ApiLoadBalancer(stack, 'api', { cluster, masters: targetsOf(machines, 'master'), publicAddress })
+    ? new ApiLoadBalancer(stack, 'api', {
+        cluster,
+        masters: targetsOf(machines, 'master'),
+        publicAddress,
+        labels: labels.plain,
+      })
     : undefined;
   if (api !== undefined && props.os.setup === 'installer') addOutput(stack, 'api_address', api.address);
   const balancer = props.workers?.balancer;
   const workersAddress =
-    balancer && balanceWorkers(stack, cluster, balancer, targetsOf(machines, 'worker'), groups.workers);
+    balancer &&
+    balanceWorkers(stack, { cluster, labels: labels.plain }, balancer, targetsOf(machines, 'worker'), groups.workers);
   // Only on request: with a new output, the plan of a stack that is already applied would not be empty.
   if (balancer?.addressOutput === true) addOutput(stack, 'workers_address', workersAddress!);
   for (const role of ['masters', 'workers'] as const) {

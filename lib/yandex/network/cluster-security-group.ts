@@ -8,6 +8,7 @@ import { checkRuleCount } from '../bindings/vpc/security-group-limits';
 import { VpcSecurityGroup } from '../bindings/vpc/vpc-security-group';
 import { VpcSecurityGroupRule } from '../bindings/vpc/vpc-security-group-rule';
 import type { VpcSecurityRule } from '../bindings/vpc/vpc-security-rule';
+import type { Labels } from '../cloud-labels';
 import type { SecurityRule } from './security-rule';
 import { SecurityRuleTarget, TARGET } from './security-rule';
 
@@ -40,11 +41,11 @@ export class ClusterSecurityGroup extends Construct {
   public constructor(
     scope: Construct,
     id: string,
-    private readonly props: { readonly name: string; readonly networkId: string },
+    private readonly props: { readonly name: string; readonly networkId: string; readonly labels: Labels },
   ) {
     super(scope, id);
-    const { name, networkId } = props;
-    const group = new VpcSecurityGroup(this, 'Resource', { name, networkId });
+    const { name, networkId, labels } = props;
+    const group = new VpcSecurityGroup(this, 'Resource', { name, networkId, labels });
     setStateAddress(group, name);
     this.id = group.id;
     checkRuleCount(this, () => this.node.children.filter((child) => child !== group).length);
@@ -83,6 +84,7 @@ export class ClusterSecurityGroup extends Construct {
       direction,
       protocol,
       description: name,
+      labels: this.props.labels,
       ...from._fields(),
       ...portsOf(ports),
     });

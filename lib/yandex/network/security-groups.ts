@@ -5,6 +5,7 @@ import { orRollback } from '../../core/errors/rollback';
 import { checkProps } from '../../core/schema/props';
 import { integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
+import { LABELS } from '../bindings/terms';
 import { ClusterSecurityGroup } from './cluster-security-group';
 import { SecurityRuleTarget } from './security-rule';
 
@@ -35,6 +36,12 @@ export interface SecurityGroupsProps {
    * @default - 8472
    */
   readonly podNetworkPorts?: readonly number[];
+  /**
+   * Labels of the groups and their rules.
+   *
+   * @default - none
+   */
+  readonly labels?: Readonly<Record<string, string>>;
 }
 
 const API_PORT = 6443;
@@ -54,6 +61,7 @@ const PROPS = object<SecurityGroupsProps>({
   sshClients: optional(NETWORKS),
   balancedPort: optional(PORT),
   podNetworkPorts: optional(list(PORT, { minItems: 1, unique: true })),
+  labels: optional(LABELS),
 });
 
 /**
@@ -79,10 +87,10 @@ export class SecurityGroups extends Construct {
   public constructor(scope: Construct, id: string, props: SecurityGroupsProps) {
     const given = checkProps(pathOf(scope, id), PROPS, props);
     super(scope, id);
-    const { cluster, networkId } = given;
+    const { cluster, networkId, labels } = given;
     [this.masters, this.workers] = orRollback(this, () => {
-      const masters = new ClusterSecurityGroup(this, 'masters', { name: `${cluster}-masters`, networkId });
-      const workers = new ClusterSecurityGroup(this, 'workers', { name: `${cluster}-workers`, networkId });
+      const masters = new ClusterSecurityGroup(this, 'masters', { name: `${cluster}-masters`, networkId, labels });
+      const workers = new ClusterSecurityGroup(this, 'workers', { name: `${cluster}-workers`, networkId, labels });
       allowAll(masters, workers, given);
       return [masters, workers];
     });

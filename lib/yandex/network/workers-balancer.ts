@@ -9,6 +9,7 @@ import { NETWORK_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
 import { LbNetworkLoadBalancer } from '../bindings/lb-network-load-balancer';
 import { LbTargetGroup } from '../bindings/lb-target-group';
+import type { Labels } from '../cloud-labels';
 import type { ClusterSecurityGroup } from './cluster-security-group';
 import { RESERVED_ADDRESS } from './reserved-address';
 import { SecurityRuleTarget } from './security-rule';
@@ -72,7 +73,7 @@ export function validateBalancer(balancer: YandexWorkersBalancer | undefined): r
  */
 export function balanceWorkers(
   stack: Construct,
-  cluster: string,
+  { cluster, labels }: { readonly cluster: string; readonly labels: Labels },
   { ports, clients, publicAddress }: YandexWorkersBalancer,
   workers: readonly { readonly subnet: YandexSubnet; readonly address: string }[],
   group: ClusterSecurityGroup,
@@ -80,10 +81,11 @@ export function balanceWorkers(
   const name = `${cluster}-workers`;
   const checked = ports[0]!.targetPort;
   const target = workers.map(({ subnet, address }) => ({ subnetId: subnet.id, address }));
-  const targets = new LbTargetGroup(stack, 'workers-targets', { name, target });
+  const targets = new LbTargetGroup(stack, 'workers-targets', { name, target, labels });
   setStateAddress(targets, name);
   const balancer = new LbNetworkLoadBalancer(stack, 'workers-balancer', {
     name,
+    labels,
     type: 'external',
     listener: ports.map((one) => ({
       name: `port-${one.port}`,
