@@ -9,6 +9,7 @@ import { checkProps, readProps } from '../../core/schema/props';
 import { Duration } from '../../core/values/duration';
 import { warnOfShell } from '../backup/copy-rules';
 import { clusterNameOf } from '../backup/off-cluster';
+import { clusterEtcdOf } from '../cluster-etcd';
 import { ETCD } from '../codes';
 import type { RestoredMember } from '../commands';
 import { restoreInPod, serveCommand } from '../commands';
@@ -17,7 +18,8 @@ import { controlPlaneNode } from '../jobs/cron-job';
 import type { ContainerSpec } from '../jobs/pod';
 import { container, pullSecrets, QUIET_POD } from '../jobs/pod';
 import { sizeForQuota } from '../quota';
-import type { EtcdRestorePodProps } from './restore-props';
+import { EtcdVersion } from '../version';
+import type { EtcdRestorePodProps, FilledRestoreProps } from './restore-props';
 import { RESTORE_PROPS } from './restore-props';
 import { restoreSource, STORE, validateSource } from './restore-source';
 import { isDatabaseOfMember } from './snapshot-path';
@@ -54,7 +56,7 @@ export class EtcdRestorePod extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdRestorePodProps) {
     const path = pathOf(scope, id);
-    const checked = checkProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, validateValue);
+    const checked = checkProps(path, RESTORE_PROPS, withDefaults(scope, id, readProps(path, props)), validateValue);
     super(scope, id);
     const { name, namespace } = checked;
     this.resource = new ApiObject(this, 'Resource', {
@@ -91,7 +93,15 @@ export class EtcdRestorePod extends Construct {
   }
 }
 
-function validateValue(props: EtcdRestorePodProps): readonly Diagnostic[] {
+/** What is still missing afterwards is reported by the schema. */
+function withDefaults(scope: Construct, id: string, props: EtcdRestorePodProps): FilledRestoreProps {
+  const etcd = props.version !== undefined && props.image !== undefined ? undefined : clusterEtcdOf(scope);
+  const { version = etcd?.version } = props;
+  const isSame = EtcdVersion.isEtcdVersion(version) && etcd?.version.compare(version) === 0;
+  return { name: id, version, ...(isSame && { image: etcd.image }), ...props } as FilledRestoreProps;
+}
+
+function validateValue(props: FilledRestoreProps): readonly Diagnostic[] {
   const { version, image, restoreImage, toolImage } = props;
   return [
     ...validateSource(props),
@@ -101,7 +111,7 @@ function validateValue(props: EtcdRestorePodProps): readonly Diagnostic[] {
   ];
 }
 
-function podSpec(scope: Construct, props: EtcdRestorePodProps): Readonly<Record<string, unknown>> {
+function podSpec(scope: Construct, props: FilledRestoreProps): Readonly<Record<string, unknown>> {
   const { version, image, restoreImage = image, copiedDatabase: withoutHash } = props;
   const { snapshot, steps, volumeMounts, volumes } = restoreSource(props, clusterNameOf(scope));
   const { storeSize = sizeForQuota(scope, STORE_SIZE[steps.length === 0 ? 'plain' : 'prepared']) } = props;

@@ -5,19 +5,27 @@ import type { AgeEncryption } from '../backup/age-encryption';
 import { AGE_ENCRYPTION } from '../backup/age-encryption';
 import type { IOffClusterCopy } from '../backup/off-cluster';
 import { OFF_CLUSTER_COPY } from '../backup/off-cluster';
+import type { EtcdSoftware } from '../cluster-etcd';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../patterns';
 import type { EtcdVersion } from '../version';
 import { VERSION } from '../version';
 
 /** Props of `EtcdRestorePod`. The snapshot comes either from `snapshotPath` or from `offCluster`. */
 export interface EtcdRestorePodProps {
-  /** The version of etcd that wrote the snapshot, which must match the image. */
-  readonly version: EtcdVersion;
+  /**
+   * The version of etcd that wrote the snapshot, which must match the image.
+   *
+   * @default - in a `MultiMasterCluster`, that of its etcd; elsewhere it is required
+   */
+  readonly version?: EtcdVersion;
   /**
    * The image with `etcd` and `etcdctl`, pinned to a version tag or a digest. Usually the image of the cluster's etcd,
    * which the node already has.
+   *
+   * @default - in a kubeadm cluster, that of its etcd; in a Deckhouse cluster, the same minor version from registry.k8s.io.
+   * Required elsewhere, and with another `version` than the cluster's
    */
-  readonly image: string;
+  readonly image?: string;
   /**
    * The image with the restore program, if `image` does not contain it: `etcdctl` for 3.4, `etcdutl` since 3.5.
    *
@@ -117,8 +125,11 @@ export interface EtcdRestorePodProps {
   readonly imagePullSecrets?: readonly string[];
 }
 
+/** The props with the cluster's etcd filled in. */
+export type FilledRestoreProps = EtcdRestorePodProps & EtcdSoftware;
+
 /** The schema of the props. */
-export const RESTORE_PROPS = object<EtcdRestorePodProps>(
+export const RESTORE_PROPS = object<FilledRestoreProps>(
   {
     version: required(VERSION),
     image: required(text(IMAGE_PATTERN)),

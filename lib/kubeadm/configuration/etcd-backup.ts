@@ -2,6 +2,7 @@ import type { Construct } from 'constructs';
 
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { EtcdBackup } from '../../etcd/backup/backup';
+import type { EtcdSoftware } from '../../etcd/cluster-etcd';
 import { newestImageTag } from '../../etcd/of-kubernetes';
 import { EtcdVersion } from '../../etcd/version';
 import type { ClusterOptions } from '../../roles/cluster-options';
@@ -37,11 +38,11 @@ export function addEtcdBackup(
   return new EtcdBackup(chart, BACKUP_ID, { ...common, pkiPath, ...backup });
 }
 
-/** The etcd that verifies a snapshot. For an external etcd, it has the same minor version if that is known. */
-function etcdOfBackup(
+/** The etcd that reads the cluster's snapshots. For an external etcd, it has the same minor version if that is known. */
+export function etcdOfBackup(
   { etcd }: ClusterOptions,
   { kubernetesVersion, imageRepository }: Pick<KubeadmProps, 'kubernetesVersion' | 'imageRepository'>,
-): { readonly version: EtcdVersion; readonly image: string } {
+): EtcdSoftware {
   const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
   const external = etcd?.external?.version;
   const tag = external?.compare(kubernetesVersion.etcd) ? newestImageTag(external) : undefined;
