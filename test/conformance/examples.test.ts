@@ -7,6 +7,7 @@ import { ClusterApp, MultiMasterCluster } from 'kvorum';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { program as auditProgram } from '../../examples/audit-policy/main';
+import { program as hybridProgram } from '../../examples/deckhouse-hybrid/main';
 import { program as staticProgram } from '../../examples/deckhouse-static/main';
 import { program as wholeProgram } from '../../examples/deckhouse-whole-install/main';
 import { program as yandexProgram } from '../../examples/deckhouse-yandex/main';
@@ -32,6 +33,7 @@ const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: Deckhouse
       new MultiMasterCluster(app, 'prod', { replicas: 3, distribution: new Deckhouse({ release, deckhouse: {} }) }),
   ],
   ['audit-policy', auditProgram],
+  ['deckhouse-hybrid', hybridProgram],
   ['deckhouse-static', staticProgram],
   ['deckhouse-whole-install', wholeProgram],
   [

@@ -7,6 +7,7 @@ import { ClusterApp } from 'kvorum';
 
 import { program as endpointProgram } from '../../examples/api-endpoint/main';
 import { program as auditProgram } from '../../examples/audit-policy/main';
+import { program as hybridProgram } from '../../examples/deckhouse-hybrid/main';
 import { program as staticProgram } from '../../examples/deckhouse-static/main';
 import { program as wholeProgram } from '../../examples/deckhouse-whole-install/main';
 import { program as yandexProgram } from '../../examples/deckhouse-yandex/main';
@@ -124,6 +125,7 @@ describe('the examples', () => {
   it.each([
     ['api-endpoint', endpointProgram],
     ['audit-policy', auditProgram],
+    ['deckhouse-hybrid', hybridProgram],
     ['deckhouse-static', staticProgram],
     ['deckhouse-whole-install', wholeProgram],
     ['deckhouse-yandex', yandexProgram],

@@ -6,6 +6,7 @@ import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { constructsBeside } from '../cluster-scope';
 import { PlatformObject } from '../resources/platform-object';
+import { PROVIDER_SECRET } from './provider-secret';
 import type { WrittenDocument } from './written-document';
 import { toDocument } from './written-document';
 
@@ -32,12 +33,14 @@ interface Module {
  * @param scope A construct of the cluster.
  */
 export function modulesForDhctl(scope: IConstruct): readonly WrittenDocument[] {
+  const objects = constructsBeside(scope).filter((c) => ApiObject.isApiObject(c));
+  // In a hybrid cluster, the provider's module cannot start before the manifests have brought its Secret.
+  const isHybrid = objects.some(({ kind, name }) => kind === 'Secret' && name === PROVIDER_SECRET.name);
   const modules = new Map(
-    constructsBeside(scope)
-      .filter((c) => ApiObject.isApiObject(c))
+    objects
       .filter(({ kind, apiGroup }) => kind === 'ModuleConfig' && apiGroup === 'deckhouse.io')
       .sort((a, b) => (a.name < b.name ? -1 : 1))
-      .map((object) => [object, moduleOf(object)]),
+      .map((object) => [object, isHybrid && object.name.startsWith('cloud-provider-') ? undefined : moduleOf(object)]),
   );
   const visited = new Set<ApiObject>();
   const afterDependencies = (object: ApiObject): readonly WrittenDocument[] => {

@@ -11,6 +11,7 @@ import * as moduleChoice from './module-choice';
 import * as moduleSettings from './module-settings';
 import * as modules from './modules';
 import * as modulesTree from './modules-tree';
+import * as cloudProvider from './nodes/cloud-provider';
 import * as masterGroup from './nodes/master-group';
 import * as nodeConfiguration from './nodes/node-configuration';
 import * as nodeGroup from './nodes/node-group';
@@ -34,6 +35,7 @@ import * as yandexOffers from './yandex/offers';
 const FILES = [
   access,
   audit,
+  cloudProvider,
   clusterFiles,
   clusterRegistry,
   cni,

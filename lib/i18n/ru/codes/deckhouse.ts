@@ -55,6 +55,7 @@ export const DECKHOUSE: CodeCatalogue = {
   KV3334: ['у компонентов платформы нет toleration для taint группы', 'добавьте ключ в modules.placement.customTolerationKeys модуля global; GlobalSettings делает это сам'],
   KV3335: ['у компонентов платформы может не быть toleration для taint группы', 'убедитесь, что ключ есть в modules.placement.customTolerationKeys модуля global'],
   KV3336: ['на узле разрешено больше подов, чем адресов в его подсети', 'уменьшите maxPods или расширьте подсеть узла, уменьшив podSubnetNodeCIDRPrefix'],
+  KV3337: ['у облачной группы узлов нет облачного провайдера', 'добавьте конфигурацию, как в examples/deckhouse-hybrid. Если она есть в другой программе, объявите её через ExistingObjects'],
   KV3340: ['у компонентов этой роли нет toleration для taint её узлов', 'уберите лейбл или taint'],
   KV3381: ['в релизе нет профиля планировщика high-node-utilization', 'перейдите на 1.67 или уберите профиль'],
   KV3382: ['у пода с профилем high-node-utilization нет requests', 'задайте контейнерам requests для cpu и memory'],
