@@ -5,7 +5,7 @@ import { joinErrors, KvorumError, raise } from '../core';
 import { CORE } from '../core/errors/codes';
 import { typeName } from '../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
-import { copyProps } from '../core/schema/props';
+import { copyProps, OBJECT } from '../core/schema/props';
 import type { AnyField, StringSchema } from '../core/schema/schema';
 import { either, flag, instance, oneOf, optional, text } from '../core/schema/schema';
 import { SopsEncryption } from './sops-encryption';
@@ -52,6 +52,13 @@ export interface ClusterAppProps extends AppProps {
    * @default - they are written in plain text, with mode 0600
    */
   readonly encryption?: SopsEncryption;
+  /**
+   * Context values for all constructs, such as `cdktfRelativeModules` for local Terraform modules. The context that the cdktf
+   * command passes takes precedence.
+   *
+   * @default - none
+   */
+  readonly context?: Readonly<Record<string, unknown>>;
 }
 
 const FOLDER: StringSchema = { type: 'string', pattern: /^[^\0]+$/, form: 'the path of a folder' };
@@ -67,6 +74,7 @@ const FIELDS: Readonly<Record<string, AnyField>> = {
     ),
   ),
   encryption: optional(instance('a SopsEncryption', (value) => SopsEncryption.isSopsEncryption(value))),
+  context: OBJECT,
   outputFileExtension: optional(text({ pattern: /^[^\0]*$/, form: 'the end of a file name' })),
   yamlOutputType: optional(oneOf(Object.values(YamlOutputType).filter((value) => typeof value === 'number'))),
   recordConstructMetadata: optional(flag()),

@@ -111,6 +111,7 @@ export class ClusterApp extends App {
     this.#isPreview = inPreview;
     this.lockFile = given.lock === false ? undefined : (given.lock ?? 'kvorum.lock.json');
     this.#encryption = given.encryption;
+    for (const [key, value] of Object.entries(given.context ?? {})) this.node.setContext(key, value);
     this.#host = new TerraformHost(this);
     const resolvers = this.resolvers;
     this.#resolver = new ValueResolver([...resolvers], (given.resolvers ?? []).length > 0);

@@ -1,4 +1,5 @@
 import { defineFinding } from '../core/errors/finding-type';
+import { TOKEN_IN_OUTPUT } from '../core/schema/token-in-output';
 
 /** App codes: problems with a program as a whole, and with the folders that it writes to. */
 export const APP = {
@@ -98,17 +99,7 @@ export const APP = {
     source: 'kvorum',
   }),
 
-  tokenInManifest: defineFinding('app', {
-    code: 'KV1510',
-    level: 'error',
-    title: 'a manifest or another file holds a value that only Terraform knows',
-    explanation:
-      'The value exists after `terraform apply`; the file is written before, and Terraform does not fill it in.',
-    fix:
-      'give the value itself (a fixed address, a name), or write it to a Terraform output and read it in a ' +
-      'later synth',
-    source: 'cdktf, tokens',
-  }),
+  tokenInManifest: TOKEN_IN_OUTPUT,
   secretAsText: defineFinding('app', {
     code: 'KV1511',
     level: 'error',

@@ -8,7 +8,10 @@ import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, copyProps, LIST, OBJECT, TEXT } from '../core/schema/props';
 import { object, optional, text } from '../core/schema/schema';
 import { placeSecrets } from '../core/schema/snapshot';
+import { findTokens } from '../core/schema/token-in-output';
 import { LABEL_KEY_FORM } from '../core/values/labels';
+import { setClusterEtcd } from '../etcd/cluster-etcd';
+import { newestImageTag } from '../etcd/of-kubernetes';
 import { setEtcdQuota } from '../etcd/quota';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -152,11 +155,16 @@ export class Deckhouse implements IDistribution {
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     placeSecrets(this.props, context.chart.node.path, 'distribution');
     rememberProps(context.chart, { distribution: this.props, etcd: input.etcd }, GIVEN_PROPS);
+    const { install, init } = this.props;
+    throwIfProblems(context.chart, findTokens({ install, init }, 'distribution'));
     const release = targetOf(context.chart, this.props.release);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
     this.settingsSource = () => deckhouseSettings(context, this.cluster, input);
     setEtcdQuota(context.chart, () => archiveSettingsOf(context.chart).etcdQuota);
+    // Deckhouse's own image has a digest that only the cluster knows.
+    const { etcdVersion: version } = release;
+    setClusterEtcd(context.chart, () => ({ version, image: `registry.k8s.io/etcd:${newestImageTag(version)}` }));
     const backup = input.etcd?.backup;
     if (backup?.offCluster !== undefined) loadBackup().addOffClusterBackup(context.chart, backup.offCluster, backup);
     const steps = withMachineStep(installSteps(context, this.bound, input.hosts), context, this.bound.dhctl);

@@ -40,7 +40,7 @@ export function withAcknowledgeHint<T extends Diagnostic>(problem: T, where: 'pr
     where === 'check'
       ? `pass --acknowledge ${code}=REASON`
       : `begin the program with Findings.of(app).acknowledge('${code}', 'reason')`;
-  const fix = `${problem.details.fix ?? 'check the spelling.'} If your Deckhouse has it, ${how}`;
+  const fix = `${(problem.details.fix ?? 'check the spelling').replace(/(?<![.?])$/, '.')} If your Deckhouse has it, ${how}`;
   return { ...problem, details: { ...problem.details, fix } };
 }
 

@@ -2,6 +2,7 @@ import { KvorumError, raise } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { show, typeName } from '../core/errors/format';
 import { hasMark } from '../core/mark';
+import { fieldHint } from '../core/schema/field-hints';
 import { snapshot } from '../core/schema/snapshot';
 import { isPlain } from '../core/schema/type-guards';
 import { Ipv4 } from '../core/values/ip';
@@ -169,7 +170,8 @@ function readHost(given: unknown, role: HostRole, at: string, all: MachineOfAll,
       continue;
     }
     const details = { message: 'a host has an unknown property', property: `${at}.${key}`, given: show(value) };
-    problems.add(TOPOLOGY.badHost, { ...details, allowed: known.join(', ') });
+    const fix = fieldHint(key, known);
+    problems.add(TOPOLOGY.badHost, { ...details, allowed: known.join(', '), ...(fix !== undefined && { fix }) });
   }
   return {
     ...(rest as unknown as { readonly name: string }),

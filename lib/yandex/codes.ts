@@ -390,7 +390,7 @@ export const CLOUD = {
     explanation:
       'Labels of machines, disks and security groups may contain `.`, `/`, `\\` and `@`. Those of networks and load ' +
       'balancers may not, so these resources get only the other labels.',
-    fix: 'replace these characters with - or _',
+    fix: 'replace these characters with - or _. For labels of Kubernetes nodes, use nodeLabels of masters or workers',
     source: 'the API reference of Yandex Cloud',
   }),
 } as const;

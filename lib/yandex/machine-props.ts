@@ -195,6 +195,7 @@ export function validateMachine(props: YandexMachineProps & YandexSavings): read
   const { cluster, host, subnet, address, platform = PLATFORM } = props;
   const name = `${cluster}-${host}`;
   const size = sizeProblem(platform, props);
+  const isInMegabytes = size?.property === 'memory' && props.memory > 1024 && props.memory % 1024 === 0;
   return [
     ...(name.length + ETCD.length > 63
       ? [problem(CLOUD.machineName, 'host', 'the name is too long', { given: name, allowed: 'at most 58 characters' })]
@@ -213,6 +214,7 @@ export function validateMachine(props: YandexMachineProps & YandexSavings): read
           problem(RESOURCE.size, size.property, 'the cloud does not offer this machine', {
             given: size.given,
             allowed: size.allowed,
+            ...(isInMegabytes && { fix: `memory is in GB here, not in MB: write ${props.memory / 1024}` }),
           }),
         ]),
     ...validatePlatform(platform, subnet.zone, 'platform'),

@@ -4,6 +4,7 @@ import { isAttached } from '../core/construct-path';
 import type { Finding } from '../core/errors/finding';
 import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
+import { markedClusterOf } from '../topology/cluster-mark';
 import { quorumOf } from '../topology/quorum';
 import { CLOUD } from './codes';
 import type { MasterInstanceProps } from './machine-props';
@@ -51,7 +52,17 @@ function twinFindings(masters: readonly Master[], property: 'host' | 'address'):
       return [];
     }
     const message = `${twin.construct.node.path} has the same ${property === 'host' ? 'name' : 'address'}`;
-    return [{ type: CLOUD.sameMaster, scope: master.construct, details: { message, property, given } }];
+    const [one, other] = [twin, master].map(({ construct }) => markedClusterOf(construct));
+    const details =
+      one === undefined || other === undefined || one === other
+        ? { message, property, given }
+        : {
+            message: `${message}, because the clusters ${one.node.path} and ${other.node.path} are both named ${master.props.cluster}`,
+            property,
+            given,
+            fix: 'give each cluster its own `name`',
+          };
+    return [{ type: CLOUD.sameMaster, scope: master.construct, details }];
   });
 }
 

@@ -7,6 +7,7 @@ import { onceFor } from '../once-for';
 import { SecretValue } from '../secrets/secret-value';
 import type { Target } from './availability';
 import { isKnownTo, isRequiredBy, unavailableProblem } from './availability';
+import { fieldHint } from './field-hints';
 import { lostKey, lostText } from './lost-text';
 import type {
   AnyField,
@@ -311,13 +312,13 @@ class Checker {
 
   private unknownField(shape: ObjectSchema, key: string, at: string): void {
     const known = Object.keys(shape.fields).filter((k) => this.isKnown(shape.fields[k] ?? {}));
-    const guess = findClosest(key, known);
     if (this.target.isNewerThanKnown === true)
-      return this.mayBeNew(`the field ${show(key)}`, propertyPath(at, key), guess);
+      return this.mayBeNew(`the field ${show(key)}`, propertyPath(at, key), findClosest(key, known));
+    const fix = fieldHint(key, known);
     this.problem(CORE.unknownField, propertyPath(at, key), {
       message: `the field ${show(key)} is unknown`,
       allowed: known.join(', '),
-      ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }),
+      ...(fix !== undefined && { fix }),
     });
   }
 

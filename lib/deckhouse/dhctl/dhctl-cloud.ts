@@ -6,6 +6,7 @@ import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { copyProps, OBJECT, TEXT } from '../../core/schema/props';
 import { object, oneOf } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
+import { findTokens } from '../../core/schema/token-in-output';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
@@ -77,11 +78,12 @@ export class DhctlCloud implements IDhctlInfrastructure {
    * The configuration of the machines for dhctl.
    *
    * @throws KV1204 if the configuration and the cluster have different numbers of masters, KV3008 if only one of them
-   * has an arbiter.
+   * has an arbiter, KV1510 for a value from Terraform.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
     placeSecrets(this.props, context.chart.node.path, 'infrastructure');
     const { configuration, prefix = context.name } = this.props;
+    throwIfProblems(context.chart, findTokens(this.props, 'infrastructure'));
     checkMembers(context, configuration);
     const { masterNodeGroup, nodeGroups } = configuration;
     const groups = Array.isArray(nodeGroups) ? nodeGroups.map(withArbiterTraits) : nodeGroups;

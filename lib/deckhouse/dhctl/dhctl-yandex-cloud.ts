@@ -5,11 +5,13 @@ import { KvorumError, raise } from '../../core/errors/error';
 import { Findings } from '../../core/errors/findings';
 import { propertyPath, show } from '../../core/errors/format';
 import { ANY_TARGET, checkSchema, isPlain } from '../../core/schema/check-schema';
+import { fieldHint } from '../../core/schema/field-hints';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { copyProps } from '../../core/schema/props';
 import type { ObjectSchema, Schema } from '../../core/schema/schema';
 import { flag, object, optional, text } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
+import { findTokens } from '../../core/schema/token-in-output';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
@@ -189,7 +191,8 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * The configuration of the machines for dhctl.
    *
    * @throws KV1201 for properties that masters or the arbiter do not have, KV3008 if the arbiter has no machine, or
-   * there is an arbiter machine but the cluster has no arbiter, KV1207 for `migrated` before 1.78.
+   * there is an arbiter machine but the cluster has no arbiter, KV1207 for `migrated` before 1.78, KV1510 for a
+   * value from Terraform.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
     placeSecrets(this.props, context.chart.node.path, 'infrastructure');
@@ -207,6 +210,8 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
     } = this.props;
     const { path } = context.chart.node;
     throwIfProblems(path, [
+      ...findTokens(this.props, 'infrastructure'),
+      ...checkIdNames(rest),
       ...checkUnknownFields(masters, 'masters'),
       ...checkUnknownFields(arbiter, 'arbiter'),
       ...checkMigration(this.props, DeckhouseRelease.find(context.chart)),
@@ -250,6 +255,17 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
   public bindMachines(context: ClusterContext): MachinePlan {
     return this.settingsSource === undefined ? rejectDistribution(context) : {};
   }
+}
+
+/** The document has these two fields in `provider`, so its schema could not suggest them. `YandexCloud` spells one `folderId`. */
+function checkIdNames(others: object): readonly Diagnostic[] {
+  return Object.keys(others).flatMap((key) => {
+    const fix = fieldHint(key, ['cloudID', 'folderID']);
+    if (fix === undefined) return [];
+    return problem(CORE.unknownField, propertyPath('infrastructure', key), `the field ${show(key)} is unknown`, {
+      fix,
+    });
+  });
 }
 
 const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectSchema).fields;

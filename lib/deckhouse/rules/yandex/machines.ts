@@ -198,6 +198,13 @@ export const MASTERS_ARE_LARGE_ENOUGH = treeRule(
 );
 
 const GIGABYTE = 1024;
+
+/** Whether a value in MB is less than any machine has, so that it must be a number of gigabytes. KV3610 reports it. */
+export function isInGigabytes(memory: number): boolean {
+  return memory < GIGABYTE / 2;
+}
+
+const isOdd = (memory: number): boolean => memory % GIGABYTE !== 0 && !isInGigabytes(memory);
 const oddMemory = (memory: number): { readonly message: string; readonly given: string; readonly allowed: string } => ({
   message: 'memory is not a whole number of gigabytes',
   given: `${memory} MB`,
@@ -216,8 +223,7 @@ export const MEMORY_IN_GIGABYTES = objectRule<YandexClusterConfigurationFields>(
   DOCUMENT,
   ({ fields }, report) => {
     for (const { property, instanceClass } of yandexGroups(fields)) {
-      if (instanceClass.memory % GIGABYTE !== 0)
-        report(`${property}.instanceClass.memory`, oddMemory(instanceClass.memory));
+      if (isOdd(instanceClass.memory)) report(`${property}.instanceClass.memory`, oddMemory(instanceClass.memory));
     }
   },
 );
@@ -233,7 +239,7 @@ export const CLASS_MEMORY_IN_GIGABYTES = objectRule<{ readonly spec: YandexInsta
   },
   ['YandexInstanceClass'],
   ({ fields: { spec } }, report) => {
-    if (spec.memory % GIGABYTE !== 0) report('spec.memory', oddMemory(spec.memory));
+    if (isOdd(spec.memory)) report('spec.memory', oddMemory(spec.memory));
   },
 );
 

@@ -17,7 +17,7 @@ import type { NodeGroupFields, RenderedTree } from '../engine/rendered-tree';
 import type { Place } from '../engine/rule';
 import { treeRule } from '../engine/rule';
 import { cloudZones } from '../nodes/quorum';
-import { yandexGroups } from './machines';
+import { isInGigabytes, yandexGroups } from './machines';
 import { newZones, usedZones } from './zones';
 
 // Whether Yandex Cloud can create the machines that dhctl and node groups request.
@@ -98,7 +98,14 @@ export const MACHINES_ARE_OFFERED = treeRule(
         const message = `the platform ${platform} is not available in every zone of the machines`;
         report(place.scope, `${place.property}.${platformField}`, { message, ...missing });
       }
-      // KV3607 and KV3608 report memory that is not a whole number of gigabytes.
+      if (isInGigabytes(size.memory)) {
+        report(place.scope, `${place.property}.memory`, {
+          message: 'no machine has so little memory',
+          given: `${size.memory} MB`,
+          fix: `memory is in MB here, not in GB: write ${size.memory * 1024}`,
+        });
+      }
+      // KV3607 and KV3608 report other memory that is not a whole number of gigabytes.
       if (!isKnownPlatform(platform) || size.memory % 1024 !== 0) continue;
       const found = sizeProblem(platform, { ...size, memory: size.memory / 1024 });
       if (found === undefined) continue;
