@@ -16,15 +16,15 @@ interface Master {
 }
 
 // The masters of all clusters in a program. They are in separate stacks, which have no references to each other.
-const clustersOf = onceFor<IConstruct, Map<string, Master[]>>(() => new Map());
+const clustersOf = onceFor<IConstruct, Map<IConstruct | string, Master[]>>(() => new Map());
 
 const MOST_IN_GROUP = 5;
 
 /** Registers a master to be checked together with the other masters of its cluster, once the whole program is known. */
 export function checkMasters(construct: Construct, props: MasterInstanceProps): void {
   const clusters = clustersOf(construct.node.root);
-  const masters = clusters.get(props.cluster) ?? [];
-  clusters.set(props.cluster, masters);
+  // Two `MultiMasterCluster`s may have one name in different folders. In one folder, the app reports the name.
+  const masters = clusters.getOrInsert(markedClusterOf(construct) ?? props.cluster, []);
   masters.push({ construct, props });
   Findings.of(construct).addCheck(() => {
     const there = masters.filter((master) => isAttached(master.construct));
@@ -52,17 +52,7 @@ function twinFindings(masters: readonly Master[], property: 'host' | 'address'):
       return [];
     }
     const message = `${twin.construct.node.path} has the same ${property === 'host' ? 'name' : 'address'}`;
-    const [one, other] = [twin, master].map(({ construct }) => markedClusterOf(construct));
-    const details =
-      one === undefined || other === undefined || one === other
-        ? { message, property, given }
-        : {
-            message: `${message}, because the clusters ${one.node.path} and ${other.node.path} are both named ${master.props.cluster}`,
-            property,
-            given,
-            fix: 'give each cluster its own `name`',
-          };
-    return [{ type: CLOUD.sameMaster, scope: master.construct, details }];
+    return [{ type: CLOUD.sameMaster, scope: master.construct, details: { message, property, given } }];
   });
 }
 

@@ -1,7 +1,7 @@
 /** The infrastructures follow their platforms' names and units. An error tells a user who mixes them up what to write. */
 import { TerraformStack, TerraformVariable } from 'cdktf';
 import { Construct } from 'constructs';
-import { ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlCloud, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 
@@ -118,10 +118,21 @@ test.each<[string, (app: ClusterApp, token: string) => unknown]>([
   expect(refusalsWithPath(() => synth((app) => program(app, token(app))))).toEqual([`KV1510 prod ${property}`]);
 });
 
-test('clusters with one name in the cloud are told to change it, not their host names', () => {
-  const fixes = fixesOf((app) => {
-    for (const id of ['dev', 'test']) byTerraform(new Construct(app, id) as ClusterApp);
+describe('two clusters with one name', () => {
+  const inFolders =
+    (...folders: readonly string[]): Program =>
+    (app) => {
+      // Their secrets are the same too.
+      Findings.of(app).acknowledge('KV6608', 'the test is about names');
+      for (const [i, folderId] of folders.entries())
+        byTerraform(new Construct(app, `env${i}`) as ClusterApp, { folderId });
+    };
+
+  test('in one folder are told to change it, not their host names', () => {
+    expect(fixesOf(inFolders('one', 'one'))).toEqual([expect.stringContaining('its own `name`')]);
   });
-  expect(fixes).toContain('give each cluster its own `name`');
-  expect(fixes.join()).not.toContain('unique host name');
+
+  test('can be in different folders', () => {
+    expect(fixesOf(inFolders('one', 'two'))).toEqual([]);
+  });
 });

@@ -6,7 +6,7 @@ import { SecurityRuleTarget, YandexCloud, YandexNetwork } from 'kvorum/yandex';
 
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
-import { adopted, changed, edit } from '../cluster/changed-programs';
+import { adopted, changed } from '../cluster/changed-programs';
 import { refusals } from '../support/errors';
 import { foundOf } from '../support/findings';
 import { freshFolder } from '../support/folders';
