@@ -4,6 +4,8 @@ import { Construct } from 'constructs';
 import { ClusterApp, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlCloud, DhctlYandexCloud, YandexInstanceClass } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
+import { ClusterSecrets } from 'kvorum/kubeadm';
+import { YandexCloud } from 'kvorum/yandex';
 
 import { CLOUDS } from '../deckhouse/clouds';
 import { PUBLIC_KEY } from '../deckhouse/keys';
@@ -122,10 +124,12 @@ describe('two clusters with one name', () => {
   const inFolders =
     (...folders: readonly string[]): Program =>
     (app) => {
-      // Their secrets are the same too.
-      Findings.of(app).acknowledge('KV6608', 'the test is about names');
-      for (const [i, folderId] of folders.entries())
-        byTerraform(new Construct(app, `env${i}`) as ClusterApp, { folderId });
+      Findings.of(app).acknowledge('KV7124', 'the configs are erased');
+      for (const [i, folderId] of folders.entries()) {
+        const distribution = kubeadm({ secrets: ClusterSecrets.fromDirectory(`secrets/env${i}`) });
+        const infrastructure = new YandexCloud({ ...PROPS, backend, folderId });
+        lab(new Construct(app, `env${i}`) as ClusterApp, distribution, { infrastructure }, 'cluster');
+      }
     };
 
   test('in one folder are told to change it, not their host names', () => {
