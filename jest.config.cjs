@@ -37,6 +37,7 @@ const SLOW = [
   'app/(writer/killed|leak|synth/same-as-cdk8s)',
   'audit/earlier-rules',
   'changes/(plan-laws|example-laws)',
+  'cluster/single-constructs/same-rows',
   'deckhouse/changes/(field-effects|machine-change|wipe-law)',
   'cluster/(secret-law|plain-secrets|rendered-charts)',
   'hostile/(expressions|ways-out|wrong-types|unknown-properties)',

@@ -68,5 +68,7 @@ export interface PlannedObjects {
   /** Its name; undefined for the objects outside all clusters. */
   readonly cluster: string | undefined;
   readonly manifests: Readonly<Record<string, unknown>>[];
+  /** The path of the chart of each manifest. */
+  readonly charts: string[];
   readonly drift: WantedDrift[];
 }

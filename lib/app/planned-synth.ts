@@ -93,13 +93,16 @@ export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]
   const parts = new Map<string | undefined, PlannedObjects>();
   const partOf = (construct: IConstruct): PlannedObjects => {
     const cluster = clusterNameAt(construct);
-    if (!parts.has(cluster)) parts.set(cluster, { cluster, manifests: [], drift: [] });
+    if (!parts.has(cluster)) parts.set(cluster, { cluster, manifests: [], charts: [], drift: [] });
     return parts.get(cluster)!;
   };
   for (const construct of app.node.findAll()) partOf(construct).drift.push(...wantedDriftAt(construct));
   for (const { chart, documents } of charts) {
-    for (const { object = chart, manifest } of documents)
-      if (isPlain(manifest)) partOf(object).manifests.push(manifest);
+    for (const { object = chart, manifest } of documents) {
+      if (!isPlain(manifest)) continue;
+      partOf(object).manifests.push(manifest);
+      partOf(object).charts.push(chart.node.path);
+    }
   }
   return [...parts.values()];
 }

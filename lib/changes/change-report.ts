@@ -6,6 +6,7 @@ import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './lock/cluster-record';
 import { contentsOf, diffContents } from './lock/contents';
 import { isSame } from './lock/lock-text';
+import { isOfConstructs } from './lock/record-parts';
 import { valueLabel } from './lock/stored-values';
 
 /** A cluster with the changes that the program makes to it. */
@@ -169,8 +170,10 @@ export function describeRunbookConflict(name: string, changes: readonly Change[]
 }
 
 /** A cluster in a few words: `kubeadm 1.34.3, 3 masters`. */
-export function describeShape({ platform, version = '', masters }: ClusterRecord): string {
-  return `${`${platform} ${version}`.trim()}, ${masters} ${masters === 1 ? 'master' : 'masters'}`;
+export function describeShape(record: ClusterRecord): string {
+  const { platform, version = '', masters } = record;
+  const size = isOfConstructs(record) ? 'single constructs' : `${masters} ${masters === 1 ? 'master' : 'masters'}`;
+  return `${`${platform} ${version}`.trim()}, ${size}`;
 }
 
 function clusterTitle({ name, deployed, changes }: ChangedCluster): string {

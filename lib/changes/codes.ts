@@ -47,6 +47,16 @@ export const CHANGES = {
     fix: 'run the runbook, then run `kvorum accept`',
     source: 'kvorum',
   }),
+  notAccepted: defineFinding('operations', {
+    code: 'KV8518',
+    level: 'error',
+    title: 'a change of single constructs has not been accepted',
+    explanation:
+      'The change wipes machines, changes the masters, or needs another version. A MultiMasterCluster would hold it back until its runbook is done. ' +
+      'Single constructs have no runbooks, so nothing is written until the lock has the change. `kvorum plan` and `kvorum accept` still run the program.',
+    fix: 'review `kvorum plan`, prepare the cluster, and run `kvorum accept`; or revert the change',
+    source: 'kvorum',
+  }),
   openRun: defineFinding('operations', {
     code: 'KV8514',
     level: 'warning',

@@ -75,7 +75,7 @@ function findOtherLock(cluster: IConstruct, machines: Machines): ChangeFinding |
 }
 
 /** The locks that an app does not read, around the working folder and the program's file. Paths are relative. */
-const otherLocks = onceFor((root: IConstruct): readonly string[] => {
+export const otherLocks = onceFor((root: IConstruct): readonly string[] => {
   const own = lockFileOf(root);
   const [, program = 'main'] = process.argv;
   const files = ['.', dirname(program)].flatMap(projectFolders).flatMap((folder) => {

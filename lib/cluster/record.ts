@@ -13,7 +13,7 @@ import { OutputDigests } from './output-digests';
 import { recordedMachines, recordedServices } from './recorded-machines';
 import { digestsOfFiles, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 import { unsentObjects } from './unsent-objects';
-import { hideGeneratedValues } from './written-objects';
+import { hideGeneratedValues, writtenObjects } from './written-objects';
 
 /** The input for a cluster's record: a cluster whose strategies are bound. */
 export interface RecordedCluster {
@@ -39,7 +39,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const fields = recordedFields(descriptions);
   const generated = generatedValuesOf(context);
   hideGeneratedValues(context.chart, generated);
-  const objects = recordedObjects(context, held);
+  const objects = recordedObjects(writtenObjects(context.chart), held);
   const stacks = recordedStacks(context);
   const network = descriptions.find((one) => one._network !== undefined)?._network;
   const imported = importedObjects(context, descriptions.find((one) => one._mayBeImported)?._mayBeImported);
@@ -127,7 +127,7 @@ function mergeHeldValues(descriptions: readonly ClusterDescription[]): ClusterRe
 }
 
 /** Removes the paths from `contents` whose values are already recorded in `fields`. */
-function withoutFields(contents: Readonly<Record<string, Contents>>, fields: object): ClusterRecord['contents'] {
+export function withoutFields(contents: Readonly<Record<string, Contents>>, fields: object): ClusterRecord['contents'] {
   return Object.fromEntries(
     Object.entries(contents).map(([object, places]) => [
       object,

@@ -20,7 +20,7 @@ import { ASSUMED_ZONES_FILE } from '../topology/assumed-zones';
 import { membersOf } from '../topology/cluster-mark';
 import { ROUTES_FILE } from '../topology/machine-list';
 import { isLoginFile } from './login';
-import { writtenObjects } from './written-objects';
+import type { WrittenObject } from './written-objects';
 
 /** The digests and the contents of one kind of output. */
 export interface Recorded {
@@ -31,11 +31,11 @@ export interface Recorded {
 type RecordedObjects = Recorded & Pick<ClusterRecord, 'secretObjects'>;
 
 /** At this point, objects contain placeholders instead of secrets. */
-export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): RecordedObjects {
+export function recordedObjects(written: readonly WrittenObject[], held: ClusterRecord['held']): RecordedObjects {
   const recorded: Recorded = { objects: {}, contents: {} };
   const secretObjects = new Set<string>();
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
-  for (const { object, manifest } of writtenObjects(chart)) {
+  for (const { object, manifest } of written) {
     const key = object === undefined ? keyOfObject(manifest) : recordedKey(object);
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
     add(recorded, key, manifest, known.has(key) ? undefined : read);

@@ -1,4 +1,5 @@
 import { ApiObject, Chart } from 'cdk8s';
+import type { IConstruct } from 'constructs';
 
 import type { GeneratedValues } from '../changes/lock/generated-values';
 import { maskGenerated } from '../changes/lock/generated-values';
@@ -26,7 +27,7 @@ export function hideGeneratedValues(cluster: Chart, generated: GeneratedValues):
 /** The objects that a cluster's charts write. */
 export function writtenObjects(cluster: Chart): readonly WrittenObject[] {
   const mask = masks.get(cluster);
-  return renderedObjects(cluster).map((written) => {
+  return renderedObjects(constructsOf(cluster)).map((written) => {
     const manifest = mask?.(written.manifest) ?? written.manifest;
     if (manifest === written.manifest) return written;
     keepSecretValues(manifest as object, secretValuesOf(written.manifest as object));
@@ -35,9 +36,8 @@ export function writtenObjects(cluster: Chart): readonly WrittenObject[] {
   });
 }
 
-/** A chart that overrides `toJson` may drop, change and add objects. */
-function renderedObjects(cluster: Chart): readonly WrittenObject[] {
-  const constructs = constructsOf(cluster);
+/** The objects that some constructs write. A chart that overrides `toJson` may drop, change and add objects. */
+export function renderedObjects(constructs: readonly IConstruct[]): readonly WrittenObject[] {
   const all = constructs
     .filter((construct) => ApiObject.isApiObject(construct))
     .map((object) => ({ chart: object.chart, object, manifest: renderedManifest(object) }))

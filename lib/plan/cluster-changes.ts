@@ -1,10 +1,11 @@
 import type { Change, ChangeFinding } from '../changes/change';
-import { describeChange, runbooksIn } from '../changes/change-report';
+import { describeChange, describeEffect, runbooksIn } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { kindOf } from '../changes/lock/object-keys';
 import { isSame } from '../changes/lock/lock-text';
+import { isOfConstructs } from '../changes/lock/record-parts';
 import type { Row } from '../changes/target';
 import { toChange } from '../changes/target';
 import type { WrittenPlan } from '../changes/written-plan';
@@ -17,6 +18,7 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import { compareClusters, PLATFORMS } from './compare-clusters';
+import { stopsSynth } from './stopping-rows';
 
 /** The difference between a deployed cluster and the program. */
 export class ClusterChanges {
@@ -51,7 +53,8 @@ export class ClusterChanges {
   }
 
   /**
-   * An error for each change that the cluster rejects, and a warning for each runbook.
+   * An error for each change that the cluster rejects, and a warning for each runbook. Single constructs get an error instead
+   * of that warning.
    *
    * @param folder The runbook folder, for the warnings.
    */
@@ -76,17 +79,33 @@ export class ClusterChanges {
       ...this.plans.filter(isRefusal).map(({ reason, instead }) => {
         return { type: CHANGES.refused, details: { message: reason, fix: instead } };
       }),
-      ...runbooksIn(this.changes).map((runbook) => {
-        const causes = this.rows.filter((change) => change.runbook === runbook && change.effect === 'needs a runbook');
-        const message = `${causes.map(describeChange).join('; ')}: it waits for the runbook ${runbook}`;
-        const fix =
-          this.planOf(runbook) === undefined
-            ? (causes.find((row) => row.fix !== undefined)?.fix ??
-              `apply it by hand, then run \`kvorum accept ${this.name} --by-hand REASON\``)
-            : `run ${folder}/${runbook}.md, then run \`kvorum accept ${this.name}\``;
-        return { type: CHANGES.pending, details: { message, fix } };
-      }),
+      ...(isOfConstructs(this.deployed) ? this.stoppingFindings() : this.pendingFindings(folder)),
     ];
+  }
+
+  private stoppingFindings(): readonly ChangeFinding[] {
+    const fix =
+      `review \`kvorum plan\`, prepare the cluster, and run \`kvorum accept ${quoteBashWord(this.name)}\`; or revert the change. ` +
+      'Without a cdk8s.yaml, both commands need --app';
+    return this.rows
+      .filter((row) => stopsSynth(row, this.deployed))
+      .map((row) => ({
+        type: CHANGES.notAccepted,
+        details: { message: `${describeChange(row)}: ${describeEffect(row)}`, fix },
+      }));
+  }
+
+  private pendingFindings(folder: string): readonly ChangeFinding[] {
+    return runbooksIn(this.changes).map((runbook) => {
+      const causes = this.rows.filter((change) => change.runbook === runbook && change.effect === 'needs a runbook');
+      const message = `${causes.map(describeChange).join('; ')}: it waits for the runbook ${runbook}`;
+      const fix =
+        this.planOf(runbook) === undefined
+          ? (causes.find((row) => row.fix !== undefined)?.fix ??
+            `apply it by hand, then run \`kvorum accept ${this.name} --by-hand REASON\``)
+          : `run ${folder}/${runbook}.md, then run \`kvorum accept ${this.name}\``;
+      return { type: CHANGES.pending, details: { message, fix } };
+    });
   }
 
   /** The digests of the runbook scripts that an earlier synth wrote for the same change. */

@@ -3,13 +3,15 @@ import { runbooksOfHosts } from '../changes/compare/deliveries';
 import type { Records } from '../changes/compare/platform-rules';
 import { hostOfTarget } from '../changes/compare/platform-rules';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { kindOf, splitFieldKey } from '../changes/lock/object-keys';
+import { kindOf } from '../changes/lock/object-keys';
+import { withoutParts } from '../changes/lock/record-parts';
 import { isKubernetesObject } from '../changes/lock/tracked-fields';
 import type { Row } from '../changes/target';
 import { targetId } from '../changes/target';
 import { compareClusters, PLATFORMS } from './compare-clusters';
 import type { SplitRows } from './partial-record';
 import { partialRecord, pendingRunbooks } from './partial-record';
+import { stopsSynth } from './stopping-rows';
 
 /** The result of recording some changes of a cluster. */
 export interface TakenChanges extends SplitRows {
@@ -105,15 +107,16 @@ const ORDINARY: ReadonlySet<ChangeEffect> = new Set([
  * those, so they do not wait for a person.
  */
 export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRecord, isUpdate = false): TakenChanges {
-  return takeChanges(
-    deployed,
-    program,
-    ({ target, effect, delivery }) =>
+  return takeChanges(deployed, program, (row) => {
+    const { target, effect, delivery } = row;
+    return (
       ORDINARY.has(effect) &&
+      !stopsSynth(row, deployed) &&
       !(delivery === 'deletion' && PLATFORMS.some(({ neverPruned }) => neverPruned?.includes(kindOf(target.name)))) &&
       delivery !== 'network' &&
-      (isUpdate || !['person', 'host update', 'node', 'interactive'].includes(delivery)),
-  );
+      (isUpdate || !['person', 'host update', 'node', 'interactive'].includes(delivery))
+    );
+  });
 }
 
 /**
@@ -132,21 +135,4 @@ export function withoutManifests(program: ClusterRecord): ClusterRecord | undefi
 /** The record of a cluster that some hosts of the program have not joined. */
 export function withoutHosts({ program: _program, ...record }: ClusterRecord, hosts: readonly string[]): ClusterRecord {
   return withoutParts(record, (name) => hosts.includes(hostOfTarget({ type: 'object', name }, PLATFORMS) ?? ''), hosts);
-}
-
-function withoutParts(
-  record: ClusterRecord,
-  isDropped: (object: string) => boolean,
-  hosts: readonly string[],
-): ClusterRecord {
-  const others = <T>(entries: Readonly<Record<string, T>>): Record<string, T> =>
-    Object.fromEntries(Object.entries(entries).filter(([key]) => !isDropped(splitFieldKey(key)[0]!)));
-  return {
-    ...record,
-    hosts: Object.fromEntries(Object.entries(record.hosts).filter(([name]) => !hosts.includes(name))),
-    fields: others(record.fields),
-    held: Object.fromEntries(Object.entries(record.held).map(([runbook, values]) => [runbook, others(values)])),
-    objects: others(record.objects),
-    contents: others(record.contents ?? {}),
-  };
 }

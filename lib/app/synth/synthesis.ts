@@ -15,6 +15,7 @@ import { markedClusters } from '../../topology/cluster-mark';
 import { APP } from '../codes';
 import { reportFile } from '../report';
 import type { OutputPlaces } from '../writer/output';
+import { collectAdditions } from './additions';
 import { ConstructIndex } from './construct-index';
 import { Dependencies } from './dependencies';
 import { findDuplicateObjects, validatePath } from './duplicates';
@@ -103,10 +104,12 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     const { type, extension, encryptionSecret } = options;
     const layout = { type, extension, encryptionSecret, dependentCharts: dependencies.dependentCharts };
     const files = toPendingFiles(tree.constructs);
+    const additions = collectAdditions(app, tree.constructs);
     const pending = [
       ...layOut(charts, layout, markers),
       ...stacks.pending,
       ...files.pending,
+      ...additions.flatMap((added) => added.files),
       ...revisions.flatMap((revision) => revision.files),
     ];
     pending.push(...stackDigestFiles(tree.stacks(), pending, options.places));
@@ -115,6 +118,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     const duplicates = findDuplicateObjects(app, [...documents.values()]);
     const shared = options.sharedPlaces.take(app, options.places);
     const extra = [...earlier, ...stacks.findings, ...plain.findings, ...duplicates, ...shared];
+    extra.push(...additions.flatMap((added) => added.findings));
     const collected = collectFindings(app, extra, tree.constructs);
     const findings = { ...collected, warnings: [...collected.warnings].sort(byPathAndCode) };
     const plan = planPhases(tree, dependencies, chartNumbers, pending);

@@ -25,6 +25,8 @@ export interface PlatformRules {
   readonly applyOrder?: readonly string[];
   /** Lists the host changes that need a runbook or a review. */
   readonly diffHosts?: (records: Records) => readonly DraftRow[];
+  /** Whether the row of an object changes hosts in a way that needs a runbook, for records that list no hosts. */
+  readonly changesGuardedHosts?: (row: DraftRow) => boolean;
   /** Whether a host's Node gets its zone as a label, so that a worker's zone matters too. */
   readonly labelsZone?: (record: ClusterRecord, host: string) => boolean;
   /** Lists the object changes that no single field shows. */

@@ -137,7 +137,14 @@ export interface ClusterRecord {
    * @default - it is one of the fields, or unknown
    */
   readonly kubernetes?: string;
-  /** The number of masters. */
+  /**
+   * Only in a record of single constructs, which are in no `MultiMasterCluster`: the paths of the charts that have them, or of
+   * the scopes around those charts.
+   *
+   * @default - the record describes a whole cluster
+   */
+  readonly scopes?: readonly string[];
+  /** The number of masters. 0 in a record of single constructs. */
   readonly masters: number;
   /** Its hosts, by their names. */
   readonly hosts: Readonly<Record<string, RecordedHost>>;
@@ -238,7 +245,8 @@ export interface ClusterRecord {
    */
   readonly keys?: Readonly<Record<string, string>>;
   /**
-   * Maps the cluster and host names in the lock to their names in the program. Only set until the change is accepted.
+   * Maps the cluster and host names in the lock to their names in the program. For single constructs, maps the objects that
+   * have left the record to their new constructs. Only set until the change is accepted.
    *
    * @default - the names are the same
    */
@@ -289,7 +297,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   platform: required(text()),
   version: optional(text()),
   kubernetes: optional(text()),
-  masters: required(integer({ min: 1 })),
+  scopes: optional(list(text())),
+  masters: required(integer({ min: 0 })),
   hosts: required(
     map(
       object<RecordedHost>({

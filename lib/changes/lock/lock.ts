@@ -7,6 +7,7 @@ import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { propertyPath } from '../../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
+import { fieldsAt } from '../../core/schema/fields-at';
 import type { Schema } from '../../core/schema/schema';
 import { integer, map, object, optional, required, text as textField } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
@@ -21,6 +22,7 @@ import { linesOfJson } from './json-places';
 import { dropUnknownFields } from './later-fields';
 import { LOCK_VERSION, serializeLock } from './lock-text';
 import { EARLIER_RECORD, migrateRecord } from './migrations';
+import { isOfConstructs, withoutParts } from './record-parts';
 import { asSuccessor } from './revision';
 
 interface LockFile {
@@ -75,7 +77,7 @@ export class Lock {
     const schema = fileSchema(isCurrent ? CLUSTER_RECORD : EARLIER_RECORD);
     // No later release writes an earlier version, so any field outside its schema was written by hand.
     const { value, later } = isCurrent ? dropUnknownFields(schema, json) : { value: json, later: [] };
-    const problems = [...checkSchema(schema, value, '', ANY_TARGET), ...validateNull(value)];
+    const problems = [...checkSchema(schema, value, '', ANY_TARGET), ...validateNull(value), ...validateMasters(value)];
     const lines = problems.length > 0 ? linesOfJson(text) : undefined;
     const errors = problems.map(({ details }) => {
       const line = lineAt(lines!, details.property ?? '');
@@ -165,6 +167,9 @@ export class Lock {
   ): { readonly name: string; readonly record: ClusterRecord | undefined } {
     const known = Object.keys(moved).find((old) => moved[old] === name && this.cluster(old) !== undefined) ?? name;
     const record = this.cluster(known);
+    if (record !== undefined && isOfConstructs(record) && Object.keys(moved).length > 0) {
+      return { name: known, record: withoutParts(record, (object) => Object.hasOwn(moved, object)) };
+    }
     return { name: known, record: record && renamedHosts(record, moved) };
   }
 
@@ -216,6 +221,14 @@ function validateNull(file: unknown): readonly Diagnostic[] {
     entries(record).flatMap(([key, value]) => nullsIn(value, propertyPath(propertyPath('clusters', name), key))),
   );
   return [...nullsIn(clusters, 'clusters'), ...inner];
+}
+
+/** Only a record of single constructs has no masters. */
+function validateMasters(file: unknown): readonly Diagnostic[] {
+  return Object.entries(fieldsAt(file, 'clusters'))
+    .filter(([, record]) => isPlain(record) && record.masters === 0 && record.scopes === undefined)
+    .map(([name]) => propertyPath(propertyPath('clusters', name), 'masters'))
+    .map((property) => problem(CHANGES.badLock, property, 'the cluster has no masters', { allowed: 'at least 1' }));
 }
 
 function jsonOf(text: string, refuse: (type: FindingType, details: FindingDetails) => never): unknown {

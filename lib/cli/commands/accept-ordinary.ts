@@ -6,13 +6,14 @@ import { takeOrdinaryChanges } from '../../plan/delivered-changes';
 import { changeLock, reportAfterwards } from '../../tools/accept/locked-file';
 import type { DowngradeConsent } from '../../tools/accept/newer-release';
 import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
+import { rejectSharedEntries } from '../../tools/accept/single-constructs';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import {
   compareWithLock,
   lockPath,
   outputPath,
   selectClusters,
-  synthesizedClusters,
+  synthesizedRecords,
 } from '../../tools/project/deployed-clusters';
 import { isProgramOfLock, updateOf } from '../../tools/project/library-updates';
 import { programOf } from '../../tools/project/output-places';
@@ -48,7 +49,7 @@ export function acceptOrdinary(
   const consent = downgradeConsent(values);
   const program = programOf(values);
   if (program === undefined) {
-    const clusters = synthesizedClusters({ output: outputPath(values) }, positionals);
+    const clusters = synthesizedRecords({ output: outputPath(values) }, positionals);
     for (const { name, folder } of clusters) rejectOutdatedStacks(name, folder);
     return acceptIn(
       [{ path: lockPath(values), clusters, isOfLock: true }],
@@ -94,6 +95,13 @@ function acceptIn(
   consent: DowngradeConsent,
   out: TextSink,
 ): number {
+  rejectSharedEntries(
+    locked.flatMap(({ path, clusters }) =>
+      clusters
+        .filter(({ name }) => Lock.read(path)?.cluster(name) !== undefined)
+        .map((one) => ({ ...one, lock: path })),
+    ),
+  );
   const paths = [...new Set(locked.map(({ path }) => path))];
   for (const path of paths) rejectNewerLock(Lock.read(path), path, consent);
   const changed = paths.filter((path) =>

@@ -4,6 +4,8 @@ import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } fr
 import { applyCorrections } from '../../tools/accept/corrections';
 import { changeLock, reportAfterwards } from '../../tools/accept/locked-file';
 import { downgradeConsent, rejectNewerLock } from '../../tools/accept/newer-release';
+import { rejectSharedEntries } from '../../tools/accept/single-constructs';
+import { clustersBelow } from '../../tools/project/deployed-clusters';
 import type { ClusterPlaces } from '../../tools/project/output-places';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
 import { UsageError } from '../../tools/system/errors';
@@ -32,14 +34,36 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   if (!readsOutput(values) && values.lock !== undefined) {
     return acceptAt([{ lock: values.lock, output: '', names: positionals }], values, out, err);
   }
-  return withClusterPlaces(values, positionals, err, (places) => acceptAt(places, values, out, err));
+  return withClusterPlaces(values, positionals, err, (places) =>
+    acceptAt(
+      values.adopt === true || positionals.length > 0 ? places : withoutUnlockedConstructs(places),
+      values,
+      out,
+      err,
+    ),
+  );
 }
 
 function readsOutput({ forget, correct }: Values): boolean {
   return forget !== true && correct === undefined;
 }
 
+/** Another app's single constructs must not get in the way of a cluster until somebody adopts them. */
+function withoutUnlockedConstructs(places: readonly ClusterPlaces[]): readonly ClusterPlaces[] {
+  const locked = places.filter(({ lock, names, constructs = [] }) =>
+    names.some((name) => !constructs.some((one) => one.name === name) || Lock.read(lock)?.cluster(name) !== undefined),
+  );
+  return locked.length === 0 ? places : locked;
+}
+
 function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSink, err: TextSink): number {
+  if (readsOutput(values)) {
+    rejectSharedEntries(
+      places.flatMap(({ lock, names, constructs = [] }) =>
+        constructs.filter(({ name }) => names.includes(name)).map((one) => ({ ...one, lock })),
+      ),
+    );
+  }
   if (places.length > 1 && (values.context !== undefined || values.correct !== undefined)) {
     const option = values.context === undefined ? '--correct' : '--context';
     const names = places.flatMap((one) => one.names).join(' or ');
@@ -47,15 +71,17 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
   }
   // A wrong name must not be noticed only after the first lock has changed.
   if (places.length > 1 && readsOutput(values)) clustersAt(places);
-  const outdated = new Set(places.filter(({ output, names }) => readsOutput(values) && isOutdated(output, names)));
+  const usesLastSynth = ({ output, constructs = [] }: ClusterPlaces): boolean =>
+    readsOutput(values) && (constructs.length === 0 || clustersBelow(output).length > 0);
+  const outdated = new Set(places.filter((place) => usesLastSynth(place) && isOutdated(place.output, place.names)));
   if (outdated.size > 0) {
     err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }
   for (const [path, ofLock] of Map.groupBy(places, ({ lock }) => lock)) {
     const journals: string[] = [];
     const change = (lock: Lock | undefined, place: ClusterPlaces, held: TextSink): Lock => {
-      const { names, output } = place;
-      const options = { ...values, output, lock: path };
+      const { names, output, constructs } = place;
+      const options = { ...values, output, constructs, lock: path };
       if (values.forget === true) return forgetClusters(lock, names);
       if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, names, values.correct);
       if (outdated.has(place) && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, names, options);

@@ -10,6 +10,7 @@ import { isWithin } from '../../changes/lock/contents';
 import { chartEventsIn } from '../../changes/lock/generated-values';
 import { Lock } from '../../changes/lock/lock';
 import { normalizeKey } from '../../changes/lock/object-keys';
+import { isInScopes } from '../../changes/lock/record-parts';
 import type { DraftRow } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import { show } from '../../core/errors/format';
@@ -21,7 +22,8 @@ import type { Differences } from '../../tools/drift/cluster-differences';
 import { findDifferences } from '../../tools/drift/cluster-differences';
 import { placeObjects } from '../../tools/drift/object-namespaces';
 import { rejectOtherIdentity, UNCHECKED_IDENTITY } from '../../tools/kubeconfig/identity';
-import { clustersBelow } from '../../tools/project/deployed-clusters';
+import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
+import { clustersBelow, constructsBelow } from '../../tools/project/deployed-clusters';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { requireProgram } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
@@ -57,7 +59,8 @@ export function diff({ positionals, values }: Args<'diff'>, out: TextSink, err: 
   const program = requireProgram(values.app);
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
-    const parts = selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
+    const parts =
+      selectConstructs(apps, positionals[0]) ?? selectPlannedObjects(apps.map(readPlannedObjects), positionals[0]);
     const progress = new Progress();
     const kubectl = new Kubectl(values.context, callSeconds);
     const [cluster] = apps.flatMap((app) => findRecordedCluster(app, positionals[0]) ?? []);
@@ -110,6 +113,33 @@ function checkIdentity(cluster: RecordedCluster, kubectl: Kubectl, err: TextSink
 
 function readPlannedObjects({ folder }: AppPlan): readonly PlannedObjects[] {
   return JSON.parse(readFileSync(join(folder, PLANNED_OBJECTS), 'utf8')) as readonly PlannedObjects[];
+}
+
+/**
+ * The objects of one group of single constructs, plus the app's objects that belong to no other group. Undefined if the
+ * command is about a cluster.
+ */
+function selectConstructs(apps: readonly AppPlan[], name: string | undefined): readonly PlannedObjects[] | undefined {
+  if (name === undefined && apps.some(({ folder }) => clustersBelow(folder).length > 0)) return undefined;
+  const groups = apps.map((app) => ({ app, records: constructsBelow(app.folder) }));
+  if (name === undefined) {
+    const names = groups.find(({ records }) => records.length > 1)?.records.map((one) => one.name);
+    if (names === undefined) return undefined;
+    throw new UsageError(`the program has constructs for several clusters; name one of ${names.join(', ')}`);
+  }
+  const { app, records = [] } = groups.find((group) => group.records.some((one) => one.name === name)) ?? {};
+  if (app === undefined) return undefined;
+  // A nested scope may be for another cluster than the scope around it.
+  const depthIn = ({ wanted }: SynthesizedCluster, chart: string): number =>
+    Math.max(
+      0,
+      ...wanted.scopes!.filter((scope) => isInScopes({ scopes: [scope] }, chart)).map(({ length }) => length),
+    );
+  const own = records.find((one) => one.name === name)!;
+  const isOwn = (chart: string): boolean => records.every((one) => depthIn(one, chart) <= depthIn(own, chart));
+  return readPlannedObjects(app)
+    .filter(({ cluster }) => cluster === undefined)
+    .map((part) => ({ ...part, manifests: part.manifests.filter((_, i) => isOwn(part.charts[i]!)) }));
 }
 
 /** The objects of one cluster, plus the app's objects that belong to no cluster. */

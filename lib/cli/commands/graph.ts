@@ -6,7 +6,12 @@ import { buildClusterMap } from '../../picture/cluster-map';
 import { computeLosses, unplacedHosts } from '../../picture/losses';
 import { renderTopologySvg } from '../../picture/topology-svg';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
-import { clustersBelow, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import {
+  clustersBelow,
+  rejectOnlyConstructs,
+  selectClusters,
+  synthesizedClusters,
+} from '../../tools/project/deployed-clusters';
 import { programOf } from '../../tools/project/output-places';
 import { parseTimeout } from '../../tools/project/planned-apps';
 import { planProgram } from '../../tools/project/run-program';
@@ -36,14 +41,11 @@ export function printGraph(
   const seconds = parseTimeout(values.timeout);
   const program = programOf(values);
   if (program === undefined) return show(synthesizedClusters(values, positionals));
-  return planProgram(program, { folder: '.', seconds }, err, (apps) =>
-    show(
-      selectClusters(
-        apps.flatMap(({ folder }) => clustersBelow(folder)),
-        positionals,
-      ),
-    ),
-  );
+  return planProgram(program, { folder: '.', seconds }, err, (apps) => {
+    const folders = apps.map(({ folder }) => folder);
+    rejectOnlyConstructs(folders);
+    return show(selectClusters(folders.flatMap(clustersBelow), positionals));
+  });
 }
 
 function renderGraph(

@@ -4,16 +4,20 @@ import { isOutdated } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
 import { runbooksIn } from '../../changes/change-report';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { isInScopes, isOfConstructs } from '../../changes/lock/record-parts';
 import { PLAIN, styleOf } from '../../core/terminal/style';
+import { rejectSharedEntries } from '../../tools/accept/single-constructs';
 import { describeOutsideCharts } from '../../tools/apply/review/outside-charts';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import {
   compareWithLock,
   lockPath,
   outputPath,
+  recordsBelow,
   selectClusters,
-  synthesizedClusters,
+  synthesizedRecords,
 } from '../../tools/project/deployed-clusters';
 import type { EarlierClusters } from '../../tools/project/earlier-program';
 import { clustersOfOutput, clustersSince } from '../../tools/project/earlier-program';
@@ -23,6 +27,7 @@ import type { PlannedApp, ProgramPlaces } from '../../tools/project/planned-apps
 import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
+import type { AppPlan } from '../../tools/project/run-program';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
 import { CommandError } from '../../tools/system/errors';
@@ -32,7 +37,7 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { describeNewCluster } from '../output/new-cluster';
 import type { PlacedCluster } from '../output/next-steps';
-import { acceptCommand } from '../output/next-steps';
+import { acceptCommand, acceptConstructsCommand } from '../output/next-steps';
 import type { DividedCluster } from '../output/plan-page';
 import { dividedClusters, planPage } from '../output/plan-page';
 
@@ -41,7 +46,11 @@ type Values = Args<'plan'>['values'];
 /** The clusters of a program, split by whether they are in a lock. */
 interface Compared {
   readonly known: readonly PlacedCluster[];
-  readonly unknown: readonly { readonly name: string; readonly places: ProgramPlaces }[];
+  readonly unknown: readonly {
+    readonly name: string;
+    readonly places: ProgramPlaces;
+    readonly wanted: ClusterRecord;
+  }[];
   /** Clusters that are in a lock but in no app. */
   readonly missing: readonly string[];
 }
@@ -65,7 +74,7 @@ export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: 
   const places = { lock: lockPath(values), output: outputPath(values) };
   const lock = Lock.read(places.lock);
   if (lock === undefined) throw noLock(places);
-  const clusters = synthesizedClusters(values, positionals);
+  const clusters = synthesizedRecords(values, positionals);
   if (isOutdated(places.output, positionals)) {
     err.write(
       'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
@@ -85,7 +94,7 @@ async function planOfProgram(
 ): Promise<number> {
   const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
     const apps = appsOf(planned, values.lock);
-    err.write(describeOutsideCharts(planned.flatMap(({ outsideCharts }) => outsideCharts)));
+    err.write(describeOutsideCharts(planned.flatMap(listUnplannedCharts)));
     if (values.json !== true) showNewClusters(apps, positionals, values, out);
     return { compared: compareApps(apps, positionals), mismatches: compareWithLastSynth(apps, positionals) };
   });
@@ -102,6 +111,13 @@ async function planOfProgram(
   return [EXIT.failure, EXIT.runbookNeeded].find((grave) => codes.includes(grave)) ?? EXIT.differences;
 }
 
+/** In an app without clusters, nobody expects a plan for the charts that kvorum has no part in. */
+function listUnplannedCharts({ folder, outsideCharts }: AppPlan): readonly string[] {
+  const records = recordsBelow(folder).map(({ wanted }) => wanted);
+  if (records.length > 0 && records.every(isOfConstructs)) return [];
+  return outsideCharts.filter((chart) => !records.some((record) => isInScopes(record, chart)));
+}
+
 function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], values: Values, out: TextSink): void {
   const texts = apps.flatMap(({ lock, clusters, steps = [] }) =>
     clusters
@@ -112,6 +128,10 @@ function showNewClusters(apps: readonly PlannedApp[], names: readonly string[], 
   for (const text of texts.filter((one) => one !== '')) {
     printableSink(out).write(`${values.markdown === true ? text.replace(/^(?=.)/gm, '    ') : text}\n`);
   }
+}
+
+function describeAdoption(places: ProgramPlaces, ...names: readonly string[]): string {
+  return `once the cluster has the program's objects, run ${acceptConstructsCommand(places, '--adopt', ...names)}`;
 }
 
 function noLock(places: ProgramPlaces): CommandError {
@@ -127,17 +147,25 @@ function noLock(places: ProgramPlaces): CommandError {
  * @throws CommandError if there is no lock at all, or a requested cluster does not exist.
  */
 function compareApps(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
-  const [first] = apps;
-  if (apps.every(({ lock }) => lock === undefined)) throw noLock(first!.places);
   const all = apps.flatMap(({ clusters, ...app }) => clusters.map((cluster) => ({ name: cluster.name, cluster, app })));
+  if (apps.every(({ lock }) => lock === undefined)) {
+    const [first] = all;
+    if (first === undefined)
+      throw new CommandError(
+        'the program has neither a MultiMasterCluster nor Deckhouse constructs, so there is nothing to plan',
+      );
+    if (!all.every(({ cluster }) => isOfConstructs(cluster.wanted))) throw noLock(apps[0]!.places);
+    const { places } = first.app;
+    throw new CommandError(`there is no ${places.lock} to compare with: ${describeAdoption(places)}`);
+  }
   const known: PlacedCluster[] = [];
   const unknown: Compared['unknown'][number][] = [];
   const claimed = new Set<string>();
   let digest: { readonly value: string | undefined } | undefined;
   const program = (): string | undefined => (digest ??= { value: digestOfProgram(output) }).value;
-  for (const { name, cluster, app } of selectClusters(all, names)) {
+  for (const { cluster, app } of selectClusters(all, names)) {
     const changed = compareWithLock(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
-    if (changed === undefined) unknown.push({ name, places: app.places });
+    if (changed === undefined) unknown.push({ ...cluster, places: app.places });
     else {
       known.push({
         ...attributeToUpdate(changed, app.places, program),
@@ -146,6 +174,7 @@ function compareApps(apps: readonly PlannedApp[], names: readonly string[], outp
       claimed.add(changed.formerly);
     }
   }
+  rejectSharedEntries(known.map(({ places, ...one }) => ({ ...one, lock: places.lock })));
   const missing = apps.flatMap(({ lock }) => lock?.clusters ?? []).filter((name) => !claimed.has(name));
   return { known, unknown, missing: names.length > 0 ? [] : [...new Set(missing)] };
 }
@@ -186,10 +215,11 @@ function show(
   if (values.json === true) out.write(`${JSON.stringify(json, undefined, 2)}\n`);
   else if (known.length > 0 || unknown.length === 0)
     printableSink(out).write(planPage(known, parts, values, styleOf(out)));
-  for (const { name, places } of unknown) {
-    err.write(
-      `${name} is not in the lock: create it with \`npx kvorum apply\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}\n`,
-    );
+  for (const { name, places, wanted } of unknown) {
+    const how = isOfConstructs(wanted)
+      ? describeAdoption(places, name)
+      : `create it with \`npx kvorum apply\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}`;
+    err.write(`${name} is not in the lock: ${how}\n`);
   }
   if (missing.length > 0) {
     err.write(

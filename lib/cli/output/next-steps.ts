@@ -1,5 +1,8 @@
 import { describeChange, describeRunbookConflict, isForPerson, runbooksIn } from '../../changes/change-report';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { quoteBashWord } from '../../core/output/bash-word';
+import { compareClusters } from '../../plan/compare-clusters';
+import { stopsSynth } from '../../plan/stopping-rows';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
 import type { ProgramPlaces } from '../../tools/project/planned-apps';
 
@@ -21,6 +24,11 @@ export function acceptCommand({ lock, output }: ProgramPlaces, ...words: readonl
   return `\`${['npx kvorum accept', ...words, ...options].join(' ')}\``;
 }
 
+/** Without `--output`, `accept` takes single constructs from the program, so it works while their synth stops. */
+export function acceptConstructsCommand({ lock }: ProgramPlaces, ...words: readonly string[]): string {
+  return acceptCommand({ lock, output: 'kvorum.out' }, ...words);
+}
+
 const ON_TRUST = 'Make sure that the values that are not compared match the cluster: the lock records them unchecked.';
 
 /** What to do after a plan, one step per line. Empty if nothing changes. */
@@ -28,12 +36,24 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
   const changed = clusters.filter(({ changes }) => changes.length > 0);
   const refusing = changed.filter(({ changes }) => changes.some(({ effect }) => effect === 'refused'));
   if (refusing.length > 0) return [`Revert the refused changes to ${refusing.map(({ name }) => name).join(' and ')}.`];
+  const whole = changed.filter(({ wanted }) => !isOfConstructs(wanted));
   const isUnchecked = changed.some(({ changes }) => changes.some(({ effect }) => effect === 'not compared'));
   return [
     ...(isUnchecked ? [ON_TRUST] : []),
     ...changed.flatMap(commandSteps),
-    ...changed.filter(({ canApply }) => canApply).flatMap(applySteps),
-    ...manualSteps(changed.filter(({ canApply }) => !canApply)),
+    ...whole.filter(({ canApply }) => canApply).flatMap(applySteps),
+    ...manualSteps(whole.filter(({ canApply }) => !canApply)),
+    ...changed.filter(({ wanted }) => isOfConstructs(wanted)).flatMap(constructSteps),
+  ];
+}
+
+function constructSteps({ name, deployed, wanted, places }: PlacedCluster): readonly string[] {
+  const record = acceptConstructsCommand(places, quoteBashWord(name));
+  const stopping = compareClusters(deployed, wanted).filter((row) => stopsSynth(row, deployed));
+  if (stopping.length === 0) return [`Merge, run the program, apply its manifests, and record it: ${record}.`];
+  return [
+    `Prepare the cluster by hand for ${stopping.map(describeChange).join('; ')}. Single constructs have no runbooks, so the synth stops until you run ${record}.`,
+    'Merge with the lock, run the program, and apply its manifests.',
   ];
 }
 

@@ -1,5 +1,6 @@
 import type { ChangedCluster } from '../../changes/change-report';
 import { formatChanges, formatChangesMarkdown, summaryOf } from '../../changes/change-report';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { toChange } from '../../changes/target';
 import type { TerminalStyle } from '../../core/terminal/style';
 import { buildClusterMap } from '../../picture/cluster-map';
@@ -115,7 +116,7 @@ function newFieldsPart(known: readonly PlacedCluster[]): readonly string[] {
 
 function survivalPart(known: readonly PlacedCluster[], isMarkdown: boolean): readonly string[] {
   const lines = known
-    .filter(({ changes }) => changes.length > 0)
+    .filter(({ changes, wanted }) => changes.length > 0 && !isOfConstructs(wanted))
     .flatMap(({ name, deployed, wanted }) =>
       changedOutcomes(buildClusterMap(name, deployed), buildClusterMap(name, wanted)).map((line) => `${name} ${line}`),
     );

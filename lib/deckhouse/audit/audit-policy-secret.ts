@@ -62,7 +62,7 @@ export class AuditPolicySecret extends Construct {
       type: 'Opaque',
       stringData: { [key]: text },
     });
-    rememberWrittenPolicy(this.resource, text, spec);
+    rememberWrittenPolicy(this.resource, { text, spec }, release);
     watchTree(this);
     Findings.of(this).addCheck(() => {
       // The tests already run every check on the recommended policy, for every release.

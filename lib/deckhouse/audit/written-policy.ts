@@ -3,6 +3,7 @@ import type { IConstruct } from 'constructs';
 import type { AuditPolicySpec } from '../../audit/model';
 import type { AuditPolicy } from '../../audit/policy';
 import { onceFor } from '../../core/once-for';
+import type { DeckhouseRelease } from '../release';
 
 /** A policy as text and as data. */
 export interface WrittenPolicy {
@@ -17,11 +18,16 @@ export const writtenForm = onceFor((policy: AuditPolicy): WrittenPolicy => ({
 }));
 
 // A cdk8s Secret has no field to store the policy in.
-const written = new WeakMap<IConstruct, WrittenPolicy>();
+const written = new WeakMap<IConstruct, WrittenPolicy & { readonly release: DeckhouseRelease }>();
 
 /** Remembers which policy the library wrote into a Secret. */
-export function rememberWrittenPolicy(secret: IConstruct, text: string, spec: AuditPolicySpec): void {
-  written.set(secret, { text, spec });
+export function rememberWrittenPolicy(secret: IConstruct, policy: WrittenPolicy, release: DeckhouseRelease): void {
+  written.set(secret, { ...policy, release });
+}
+
+/** The release for which the library wrote a policy into a Secret. Undefined for every other construct. */
+export function releaseOfPolicySecret(secret: IConstruct): DeckhouseRelease | undefined {
+  return written.get(secret)?.release;
 }
 
 /**

@@ -11,7 +11,7 @@ import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
-import { membersOf } from '../../topology/cluster-mark';
+import { constructsOf } from '../../topology/cluster-mark';
 import { DhctlDocument } from '../dhctl/dhctl-document';
 import { machineZones } from '../dhctl/machine-zones';
 import { ALL_KINDS } from '../kinds';
@@ -61,8 +61,21 @@ export function describeCluster(
   release: DeckhouseRelease,
   masters: readonly string[],
 ): ClusterDescription {
+  return { ...describeObjects(constructsOf(chart), release, masters), route: { nodeLocal: true } };
+}
+
+/**
+ * Describes the Deckhouse objects and dhctl documents among some constructs.
+ *
+ * @param release Its default Kubernetes version matters only with a ClusterConfiguration.
+ */
+export function describeObjects(
+  constructs: readonly IConstruct[],
+  release: Pick<DeckhouseRelease, 'version'> & Partial<DeckhouseRelease>,
+  masters: readonly string[] = [],
+): ClusterDescription {
   const held: Record<string, Record<string, unknown>> = {};
-  const objects = [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll()).filter(isOwn);
+  const objects = constructs.filter(isOwn);
   const documents = new Map(objects.map((object) => [recordedObjectKey(object), object._document()]));
   const isOnLts = fieldAt(documents.get('ModuleConfig/deckhouse'), 'spec', 'settings', 'releaseChannel') === 'LTS';
   const fields: Record<string, RecordedField> = {
@@ -117,7 +130,7 @@ export function describeCluster(
   // The default version is unknown for a release that the library does not support.
   const kubernetes = isNamed
     ? chosen
-    : release.isNewerThanKnown || cluster === undefined
+    : release.isNewerThanKnown === true || cluster === undefined
       ? undefined
       : release.defaultKubernetesVersion;
   return {
@@ -126,7 +139,6 @@ export function describeCluster(
     fields,
     held,
     tracked: trackedFields([...documents.keys()]),
-    route: { nodeLocal: true },
   };
 }
 

@@ -7,6 +7,7 @@ import { isTracked } from '../../changes/lock/tracked-fields';
 import type { DraftRow } from '../../changes/target';
 import { startRow } from '../../changes/target';
 import { isResized, REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './extra-field-effects';
+import { withWipeNote } from './shrinking-groups';
 
 /** The dhctl documents that define machines. */
 const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;
@@ -16,7 +17,6 @@ const MASTER_ADDRESSES = 'masterNodeGroup.instanceClass.externalIPAddresses';
 const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
 const ONLY_MASTER =
   'dhctl would offer to scale to three masters and back, without the checks of a runbook. Revert this change, scale to three masters, make the change, and scale back';
-const ANY_MACHINE = 'Deckhouse chooses which machines to clean up';
 
 /** Adjusts the rows of changed fields to the way dhctl and Deckhouse manage machines and versions. */
 export function reviseFields(rows: readonly DraftRow[], records: Records): readonly DraftRow[] {
@@ -67,10 +67,7 @@ function reviseRow(row: DraftRow, key: string, { before, after }: Records): Draf
     };
   }
   if (row.note !== undefined) return row;
-  if (row.property === 'spec.staticInstances.count' && Number(to?.value ?? 0) < Number(from?.value)) {
-    return { ...row, note: ANY_MACHINE };
-  }
-  if (!definesMachines) return row;
+  if (!definesMachines) return withWipeNote(row);
   return row.runbook === SCALE_MASTERS || row.runbook === REBUILD_MASTERS ? { ...row, note: PAUSES } : row;
 }
 

@@ -12,6 +12,7 @@ import { objectVerdict } from './object-effects';
 import { presenceEffect } from './presence-effects';
 import { listRegroupedNodes } from './regrouped-nodes';
 import { reviseFields } from './revise-fields';
+import { changesGuardedHosts } from './shrinking-groups';
 import { listShrunkenGroups } from './wiped-nodes';
 
 /** How Deckhouse reacts to changes. */
@@ -25,6 +26,7 @@ export const DECKHOUSE_RULES = {
   // The control plane grows after its machines exist, and shrinks before they are removed.
   applyOrder: ['ModuleConfig', 'StaticInstance', 'NodeGroup'],
   diffHosts,
+  changesGuardedHosts,
   diffObjects: (records) => {
     const regrouped = listRegroupedNodes(records);
     return [...regrouped, ...listShrunkenGroups(records, regrouped)];

@@ -3,8 +3,25 @@ import { isSameOrItsDigest, recordedContents } from '../../changes/lock/contents
 import { kindOf } from '../../changes/lock/object-keys';
 import type { DraftRow } from '../../changes/target';
 import { fieldAt } from '../../core/schema/fields-at';
+import { ARBITER } from '../nodes/arbiter';
 
 const COUNT = 'spec.staticInstances.count';
+const MEMBER_COUNTS = [COUNT, 'spec.cloudInstances.minPerZone', 'spec.cloudInstances.maxPerZone'];
+
+/** Says in the row of a lower count of static nodes what Deckhouse does. Other rows are unchanged. */
+export function withWipeNote(row: DraftRow): DraftRow {
+  if (findShrinkingGroups([row]).length === 0) return row;
+  return { ...row, note: 'Deckhouse chooses which machines leave the group, and wipes them' };
+}
+
+/** Whether the row of a node group wipes machines, or changes the number of etcd members. */
+export function changesGuardedHosts(row: DraftRow): boolean {
+  const { target, property, after } = row;
+  const isArbiter = target.name === `NodeGroup/${ARBITER}`;
+  if (property === undefined) return isArbiter && after !== undefined;
+  const hasMembers = isArbiter || target.name === 'NodeGroup/master';
+  return (hasMembers && MEMBER_COUNTS.includes(property)) || findShrinkingGroups([row]).length > 0;
+}
 
 /** A node group whose manifest has fewer static nodes than the cluster. Deckhouse would wipe the other machines. */
 export interface ShrinkingGroup {

@@ -7,12 +7,14 @@ import { describeChange, describeRunbookConflict, runbooksIn } from '../../chang
 import type { Acceptance, ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import { withOrigins } from '../../changes/lock/object-origins';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { withUnknown } from '../../changes/lock/unknown-parts';
 import { EMERGENCY_FILE } from '../../core/errors/emergency';
+import { counted } from '../../core/errors/format';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import type { ClusterFiles } from '../project/deployed-clusters';
-import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
+import type { ClusterFiles, SynthesizedCluster } from '../project/deployed-clusters';
+import { compareWithLock, lockPath, outputPath, readPlan, synthesizedRecords } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
@@ -21,6 +23,7 @@ import { withDefaultsRead, withUnreadDefaults } from './adopted-defaults';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { confirmAssumedZones } from './assumed-zones';
 import { takeNamedChanges } from './by-hand';
+import { assumedFacts } from './cluster-facts';
 import { rejectOutdatedStacks } from './outdated-stacks';
 import { withRunningState } from './running-state';
 
@@ -36,6 +39,8 @@ export interface AcceptOptions extends ClusterFiles {
   readonly 'by-hand'?: string;
   /** The changes that were made by hand. */
   readonly only?: readonly string[];
+  /** The program's single constructs, to record instead of the last synth's. */
+  readonly constructs?: readonly SynthesizedCluster[];
 }
 
 /**
@@ -43,7 +48,8 @@ export interface AcceptOptions extends ClusterFiles {
  * example through `--ordinary`, and accepting the old output would roll it back.
  */
 export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values: AcceptOptions): void {
-  for (const cluster of synthesizedClusters(values, names)) {
+  for (const cluster of synthesizedRecords(values, names)) {
+    if (values.constructs?.includes(cluster) === true) continue;
     const compared = compareWithLock(lock, cluster);
     if (compared === undefined || compared.plan !== undefined || compared.changes.length === 0) continue;
     throw new CommandError(`the output of ${cluster.name} is older than the lock: run the program again`);
@@ -80,7 +86,7 @@ export function acceptChanges(
       `there is no ${lockPath(values)}: run \`kvorum accept --adopt\` to create it from the running clusters`,
     );
   }
-  const clusters = synthesizedClusters(values, names);
+  const clusters = synthesizedRecords(values, names);
   if (clusters.some(({ folder }) => existsSync(join(folder, EMERGENCY_FILE)))) {
     throw new CommandError(
       `${outputPath(values)} was written for an emergency: fix the program's errors, and run it again`,
@@ -107,6 +113,8 @@ export function acceptChanges(
     // The program's digest is not recorded with runbook changes: once their held values are accepted, the same program
     // writes different output.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
+    if (change === undefined && isOfConstructs(wanted))
+      return next.with(name, adoptConstructs(name, record, context, out));
     if (change === undefined) {
       confirmAssumedZones(name, folder, wanted, context === undefined ? undefined : new Kubectl(context));
       // Nothing shows that the nested charts and the Pod network were ever applied.
@@ -141,14 +149,28 @@ export function acceptChanges(
     const accepted = acceptanceOf(change, folder, values, journals) ?? last;
     out.write(`${name}: ${describeRecorded(change)}\n`);
     if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
+    if (isOfConstructs(record) && Object.keys(record.objects).length === 0) return next.without(name);
     return next._revised(name, { ...record, ...(accepted && { accepted }) }, change.formerly);
   }, lock ?? Lock.EMPTY);
 }
 
+/** Single constructs have networks only if a module setting names them. */
+function adoptConstructs(
+  name: string,
+  record: ClusterRecord,
+  context: string | undefined,
+  out: TextSink,
+): ClusterRecord {
+  out.write(`${name}: recorded ${counted(Object.keys(record.objects).length, 'object')} from the program\n`);
+  const adopted = assumedFacts(record).length === 0 ? record : adoptedRecord(name, record, context, out);
+  return context === undefined ? adopted : withRunningState(name, adopted, new Kubectl(context), out);
+}
+
 /** Describes what the lock records, and what the user still has to do. */
-function describeRecorded({ changes }: ChangedCluster): string {
+function describeRecorded({ changes, deployed }: ChangedCluster): string {
   const sentences = changes.filter(({ effect }) => effect !== 'held back').map(describeChange);
   if (sentences.length === 0) return 'nothing has changed';
+  if (isOfConstructs(deployed)) return `recorded ${sentences.join('; ')}`;
   const isHeld = runbooksIn(changes).length > 0;
   const next = isHeld ? '\nRun the program again, and apply its output, which now includes the held-back changes.' : '';
   return `recorded ${sentences.join('; ')}${next}`;
@@ -161,7 +183,7 @@ function describeLeft(rows: readonly Change[]): string {
 
 /** The evidence that a change is done. */
 function acceptanceOf(
-  { name, changes }: ChangedCluster,
+  { name, changes, deployed }: ChangedCluster,
   folder: string,
   values: AcceptOptions,
   journals: string[],
@@ -179,7 +201,8 @@ function acceptanceOf(
     );
   }
   const [runbook] = runbooksIn(changes);
-  if (runbook === undefined) return undefined;
+  // Single constructs have no runbooks, and so no journals.
+  if (runbook === undefined || isOfConstructs(deployed)) return undefined;
   const conflict = describeRunbookConflict(name, changes);
   if (conflict !== undefined) throw new CommandError(conflict);
   const plan = readPlan(folder);

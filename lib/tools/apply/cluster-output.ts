@@ -13,7 +13,7 @@ import { withOrigins } from '../../changes/lock/object-origins';
 import type { Row } from '../../changes/target';
 import { compareClusters } from '../../plan/compare-clusters';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
-import { clustersBelow, selectClusters } from '../project/deployed-clusters';
+import { clustersBelow, rejectOnlyConstructs, selectClusters } from '../project/deployed-clusters';
 import type { Program } from '../project/program';
 import type { AppPlan } from '../project/run-program';
 import { EMERGENCY_NOTE, planProgram } from '../project/run-program';
@@ -122,6 +122,7 @@ export function selectOneCluster(
   apps: readonly AppPlan[],
   name: string | undefined,
 ): SynthesizedCluster & { readonly app: AppPlan } {
+  rejectOnlyConstructs(apps.map(({ folder }) => folder));
   const all = apps.flatMap((app) => clustersBelow(app.folder).map((cluster) => ({ ...cluster, app })));
   const [cluster, another] = selectClusters(all, name === undefined ? [] : [name]);
   if (cluster === undefined) throw new CommandError('the program has no MultiMasterCluster');

@@ -13,6 +13,7 @@ import { hasPlaceholder } from '../../core/secrets/secret-value';
 import { mapLeaves, secretsInLeaf } from '../../core/secrets/secrets-in-object';
 import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/extra-field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
+import { withWipeNote } from '../../deckhouse/changes/shrinking-groups';
 import { KINDS } from '../../deckhouse/kinds';
 import { secretSchema } from '../../deckhouse/kinds/kind';
 import type { ClusterObject } from '../system/kubectl';
@@ -44,7 +45,7 @@ export function driftedFields(
       secrets.some((places) => places.has(property));
     const verdict =
       (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
-    return { ...startObjectRow(key), property, ...(isSecret ? {} : values), ...verdict };
+    return withWipeNote({ ...startObjectRow(key), property, ...(isSecret ? {} : values), ...verdict });
   });
 }
 

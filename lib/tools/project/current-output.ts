@@ -12,8 +12,10 @@ import type { TextSink } from '../system/text-sink';
 import type { ClusterFiles, SynthesizedCluster } from './deployed-clusters';
 import {
   clustersBelow,
+  constructsBelow,
   lockPath,
   MissingOutput,
+  NoCluster,
   outputPath,
   readPlan,
   selectClusters,
@@ -60,6 +62,7 @@ interface ProgramPlan {
   readonly program: Program;
   readonly apps: readonly AppPlan[];
   readonly clusters: readonly PlannedOutput[];
+  readonly hasConstructs: boolean;
 }
 
 const ERROR_CODE = /(?<!warning )\bKV\d{4}\b/;
@@ -114,12 +117,14 @@ class OutputSearch {
     return this.run(program, { allowsErrors: true }, (apps) => ({
       program,
       apps,
+      hasConstructs: apps.some(({ folder }) => constructsBelow(folder).length > 0),
       clusters: apps.flatMap(plannedOutputs),
     }));
   }
 
   private async withProgram(plan: ProgramPlan): Promise<readonly UsableOutput[]> {
     const { names, err } = this;
+    if (plan.hasConstructs && plan.clusters.length + otherClusters(plan).length === 0) throw new NoCluster();
     const requested = plan.clusters.filter(({ name }) => names.length === 0 || names.includes(name));
     const hasErrors = plan.apps.some(({ errors }) => errors.length > 0);
     let obstacle = hasErrors ? CANNOT_RUN : undefined;

@@ -5,6 +5,7 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { CHANGES } from '../../changes/codes';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { toChange } from '../../changes/target';
 import type { WrittenPlan } from '../../changes/written-plan';
 import { PLAN_VERSION, planOf } from '../../changes/written-plan';
@@ -49,11 +50,43 @@ export function synthesizedClusters(files: ClusterFiles, names: readonly string[
   const output = outputPath(files);
   const found = clustersBelow(output);
   if (found.length === 0) {
+    rejectOnlyConstructs([output]);
     throw new MissingOutput(
       `${output} holds no clusters: run the program first, or name its output folder with --output`,
     );
   }
   return selectClusters(found, names);
+}
+
+/**
+ * Like `synthesizedClusters`, but with the records of single constructs.
+ *
+ * @param constructs Those of the program, to use instead of the last synth's.
+ */
+export function synthesizedRecords(
+  files: ClusterFiles & { readonly constructs?: readonly SynthesizedCluster[] },
+  names: readonly string[],
+): readonly SynthesizedCluster[] {
+  const output = outputPath(files);
+  const { constructs = constructsBelow(output) } = files;
+  if (constructs.length === 0) return synthesizedClusters(files, names);
+  return selectClusters([...clustersBelow(output), ...constructs], names);
+}
+
+/** @throws CommandError if these folders have records of single constructs, but no cluster. */
+export function rejectOnlyConstructs(folders: readonly string[]): void {
+  const records = folders.flatMap((folder) => recordsBelow(folder));
+  if (records.length > 0 && records.every(({ wanted }) => isOfConstructs(wanted))) throw new NoCluster();
+}
+
+/** A command that needs a whole cluster was started for single constructs. */
+export class NoCluster extends CommandError {
+  public constructor() {
+    super(
+      'this command needs a MultiMasterCluster, but the program has only single constructs. ' +
+        'They have `kvorum plan`, `accept` and `diff`; apply their manifests with kubectl or GitOps',
+    );
+  }
 }
 
 /** No synth has written the cluster that a command needs. */
@@ -67,6 +100,16 @@ export function outputPath({ output }: ClusterFiles): string {
 
 /** The clusters whose records are in a folder, or below it. */
 export function clustersBelow(output: string): readonly SynthesizedCluster[] {
+  return recordsBelow(output).filter(({ wanted }) => !isOfConstructs(wanted));
+}
+
+/** The records of single constructs in a folder. */
+export function constructsBelow(output: string): readonly SynthesizedCluster[] {
+  return recordsBelow(output).filter(({ wanted }) => isOfConstructs(wanted));
+}
+
+/** All records in a folder, or below it: those of clusters and those of single constructs. */
+export function recordsBelow(output: string): readonly SynthesizedCluster[] {
   return findClusterFolders(output, 0).flatMap((folder): readonly SynthesizedCluster[] => {
     const path = join(folder, 'shape.json');
     const lock = readDeployedRecord(path);

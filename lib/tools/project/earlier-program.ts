@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
-import { clustersBelow } from './deployed-clusters';
+import { recordsBelow } from './deployed-clusters';
 import type { Program } from './program';
 import { readProgram } from './program';
 import { digestOfFiles } from './program-digest';
@@ -17,9 +17,7 @@ export type EarlierClusters = ReadonlyMap<string, ClusterRecord>;
 
 /** The clusters, if any, in the output of an earlier revision of the program. Undefined if the path is not a folder. */
 export function clustersOfOutput(folder: string): EarlierClusters | undefined {
-  return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
-    ? byName(clustersBelow(folder))
-    : undefined;
+  return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true ? byName(recordsBelow(folder)) : undefined;
 }
 
 /**
@@ -58,7 +56,7 @@ export async function clustersSince(
     try {
       return await planProgram(before, { folder, seconds }, { write: (text) => said.push(text) }, (apps) =>
         byName(
-          apps.flatMap((app) => clustersBelow(app.folder)),
+          apps.flatMap((app) => recordsBelow(app.folder)),
           digest,
         ),
       );

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { ClusterFiles, SynthesizedCluster } from './deployed-clusters';
-import { clustersBelow, lockPath, outputPath, synthesizedClusters } from './deployed-clusters';
+import { constructsBelow, lockPath, outputPath, recordsBelow, synthesizedRecords } from './deployed-clusters';
 import type { ProgramPlaces } from './planned-apps';
 import type { Program } from './program';
 import { readProgram } from './program';
@@ -14,6 +14,8 @@ import { planProgram } from './run-program';
 export interface ClusterPlaces extends ProgramPlaces {
   /** Empty for all clusters in the folder. */
   readonly names: readonly string[];
+  /** The program's single constructs, if it was run. Their synth may have stopped, so the output folder can be older. */
+  readonly constructs?: readonly SynthesizedCluster[];
 }
 
 /** The program that tells where the clusters are. Undefined if `--output` does, or there is no `cdk8s.yaml`. */
@@ -60,7 +62,7 @@ export function withClusterPlaces(
 
 /** The requested clusters, as the last synth wrote them. */
 export function clustersAt(places: readonly ClusterPlaces[]): readonly SynthesizedCluster[] {
-  return places.flatMap((one) => synthesizedClusters(one, one.names));
+  return places.flatMap((one) => synthesizedRecords(one, one.names));
 }
 
 /** @param lock A lock to use instead. If it belongs to some of the apps, the others are omitted. */
@@ -69,7 +71,8 @@ function placesOf(apps: readonly AppPlan[], given: ClusterPlaces, lock: string |
     .map((app) => ({
       output: app.output,
       lock: app.lock === null ? given.lock : relative('.', app.lock),
-      names: clustersBelow(app.folder).map(({ name }) => name),
+      names: recordsBelow(app.folder).map(({ name }) => name),
+      constructs: constructsBelow(app.folder),
     }))
     .filter(({ names }) => names.length > 0);
   const ofLock = all.filter((one) => lock === undefined || one.lock === relative('.', lock));

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { Lock } from '../../changes/lock/lock';
 import { CommandError, UsageError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
-import { clustersBelow } from './deployed-clusters';
+import { recordsBelow } from './deployed-clusters';
 import type { AppPlan } from './run-program';
 
 /** The paths of a program's lock and output, as they are passed to commands. */
@@ -44,7 +44,7 @@ export function appsOf(apps: readonly AppPlan[], given: string | undefined): rea
       {
         places,
         lock: Lock.read(lock),
-        clusters: clustersBelow(app.folder),
+        clusters: recordsBelow(app.folder),
         steps: app.steps,
         isOfLock: relative('.', lock) === own,
       },

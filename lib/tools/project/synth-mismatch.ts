@@ -2,12 +2,13 @@ import { hasSameSources } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
 import { describeChange, runbooksIn } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { quoteBashWord } from '../../core/output/bash-word';
 import { digestOfCluster } from '../../changes/lock/revision';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
-import { clustersBelow, readPlan } from './deployed-clusters';
+import { recordsBelow, readPlan } from './deployed-clusters';
 import type { PlannedApp } from './planned-apps';
 
 /** A cluster for which the same sources gave different results in the last synth and in the command's own run. */
@@ -33,9 +34,9 @@ export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonl
   return [...outputs].flatMap((output) => {
     const writers = apps.filter(({ places }) => places.output === output);
     try {
-      const clusters = clustersBelow(output)
+      const clusters = recordsBelow(output)
         .filter(({ name }) => names.length === 0 || names.includes(name))
-        .filter(({ folder }) => hasSameSources(folder) === true);
+        .filter(({ folder, wanted }) => hasSameSources(isOfConstructs(wanted) ? output : folder) === true);
       return clusters.flatMap((cluster) => compareCluster(writers, cluster) ?? []);
     } catch (e) {
       // The command does not need the old output, so a damaged one must not stop it.
@@ -87,6 +88,8 @@ function isExplainedByLock(
 ): boolean {
   const lastPlan = readPlan(last.folder);
   if (lastPlan?.deployed === (deployed && digestOfCluster(deployed))) return false;
+  // The lock decides which objects are in a record of single constructs.
+  if (isOfConstructs(last.wanted)) return true;
   const rerunPlan = readPlan(rerun.folder);
   return runbooksIn([...(lastPlan?.changes ?? []), ...(rerunPlan?.changes ?? [])]).length > 0;
 }

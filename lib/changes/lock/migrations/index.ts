@@ -21,6 +21,7 @@ const {
   defaulted: _defaulted,
   secretObjects: _secretObjects,
   leaked: _leaked,
+  scopes: _scopes,
   ...sharedFields
 } = (CLUSTER_RECORD as ObjectSchema).fields;
 
