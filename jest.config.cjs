@@ -51,6 +51,7 @@ const SLOW = [
   'kubeadm/(law/plans|safe-defaults|addon-settings)',
   'cli/(plan-of-update|adopt|accept-by-hand)',
   'tools/init-law',
+  'tools/modules/import-modules',
   'terraform/locks',
   'deckhouse/new-cluster',
   'plan/(ordinary|delivered)-changes',

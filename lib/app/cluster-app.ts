@@ -188,7 +188,8 @@ export class ClusterApp extends App {
     if (this.#isPreview) guardPreview(setting('CDK8S_OUTDIR'));
     if (hasRealOutput) kept?.ignore(states);
     if (hasRealOutput && !isCalledByCdktf) kept?.move(states);
-    if (hasRealOutput && !isCalledByCdktf && !isEmergency()) removePreviewMarker(places.manifests);
+    if (hasRealOutput && !isCalledByCdktf && !isEmergency() && selection.isWholeApp)
+      removePreviewMarker(places.manifests);
     if (asked !== undefined && !this.#isTesting)
       reportPlan(asked, this, rendered, [], { constructs: listObjectConstructs(charts) });
     if (this.#isSilent) return;

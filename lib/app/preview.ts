@@ -16,10 +16,13 @@ const MARKER_FILE = 'KVORUM-PREVIEW.yml';
 /** Invalid YAML. Argo CD skips an invalid file unless it has these three keys. */
 const MARKER = `# ${NOTE}\napiVersion: kind: metadata: this invalid line stops kubectl and GitOps tools\n`;
 
-/** `terraform validate` passes, but a plan fails. The condition must refer to something, and no workspace has an empty name. */
+/** `terraform validate` passes, but a plan fails. The time is unknown until the plan, and a condition must refer to an object. */
 const STACK_GUARD = {
   output: {
-    kvorum_preview: { value: true, precondition: [{ condition: '${terraform.workspace == ""}', error_message: NOTE }] },
+    kvorum_preview: {
+      value: true,
+      precondition: [{ condition: '${plantimestamp() == terraform.workspace}', error_message: NOTE }],
+    },
   },
 };
 

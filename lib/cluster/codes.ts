@@ -97,6 +97,17 @@ export const CLUSTER = {
     fix: 'leave out `name` for this cluster',
     source: 'kvorum',
   }),
+  renamedStacks: defineFinding('cluster', {
+    code: 'KV2512',
+    level: 'error',
+    advice: true,
+    title: 'a new name would separate a cluster from its Terraform states',
+    explanation:
+      "The IDs of a cluster's stacks begin with its name, and so do the keys of their states. Terraform would start with " +
+      'empty states, and create every machine a second time.',
+    fix: 'keep the former name: with `name`, the construct can have any id. Acknowledge this only after you have moved the states',
+    source: 'kvorum',
+  }),
   missesReleaseNamespace: defineFinding('cluster', {
     code: 'KV2520',
     level: 'warning',

@@ -2,12 +2,14 @@ import type { IConstruct } from 'constructs';
 
 import { cloudPlace } from '../changes/lock/cloud-place';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { kindOf } from '../changes/lock/object-keys';
+import { STACK } from '../changes/lock/tracked-fields';
 import { isAttached } from '../core/construct-path';
 import { KvorumError, raise } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
 import type { ClusterDescription } from '../roles/cluster-description';
-import { claimName, nameOf, setNaming } from '../topology/cluster-name';
+import { claimName, memberIdOf, nameOf, setNaming } from '../topology/cluster-name';
 import { deployedCluster, lockOf } from './app-lock';
 import type { MultiMasterClusterProps } from './cluster-props';
 import { CLUSTER } from './codes';
@@ -27,13 +29,29 @@ export function nameCluster(cluster: IConstruct, props: MultiMasterClusterProps)
   const manifestsFolder = props.manifestsFolder ?? (deployed && (deployed.manifestsFolder ?? '.'));
   setNaming(cluster, { name, manifestsFolder, isDeployed: deployed !== undefined });
   rejectSecondUse(cluster);
-  if (name === props.name) return deployed;
-  Findings.of(cluster).report(CLUSTER.keptName, {
-    message: `the lock has this cluster as ${cluster.node.path}, so it keeps that name`,
-    property: 'name',
-    given: props.name,
-  });
+  if (name !== props.name) {
+    const message = `the lock has this cluster as ${cluster.node.path}, so it keeps that name`;
+    Findings.of(cluster).report(CLUSTER.keptName, { message, property: 'name', given: props.name });
+  }
+  if (deployed !== undefined) rejectRenamedStacks(cluster, deployed, props.moved ?? {});
   return deployed;
+}
+
+function rejectRenamedStacks(
+  cluster: IConstruct,
+  { objects }: ClusterRecord,
+  moved: Readonly<Record<string, string>>,
+): void {
+  const former = Object.keys(moved).find((one) => moved[one] === nameOf(cluster));
+  const stacks = Object.keys(objects).filter((key) => kindOf(key) === STACK);
+  const lost = stacks.find((key) => !key.startsWith(`${STACK}/${memberIdOf(cluster, '')}`));
+  if (former === undefined || lost === undefined) return;
+  Findings.of(cluster).report(CLUSTER.renamedStacks, {
+    message: `under the name ${nameOf(cluster)}, Terraform would not find the state of ${lost}`,
+    property: 'moved',
+    given: nameOf(cluster),
+    allowed: former,
+  });
 }
 
 /** Whether the lock has the cluster under the path of its construct, and the program does not rename it with `moved`. */

@@ -1,6 +1,7 @@
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
+import { manifestsFolderOf } from '../app/synth/manifests-folders';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { pathOf } from '../core/construct-path';
 import { KvorumError, raise } from '../core/errors/error';
@@ -55,6 +56,10 @@ export class OwnedContext implements ClusterContext {
 
   public get folder(): string {
     return nameOf(this.chart);
+  }
+
+  public get _manifestsFolder(): string {
+    return manifestsFolderOf(this.chart);
   }
 
   public secretsChart(): Chart {

@@ -1,4 +1,3 @@
-import { manifestsFolderOf } from '../app/synth/manifests-folders';
 import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import type { GeneratedValues } from '../changes/lock/generated-values';
@@ -47,7 +46,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const digests = new OutputDigests(context.deployed, descriptions);
   const defaulted = descriptions.flatMap(({ _defaulted = [] }) => _defaulted);
   const { path } = context.chart.node;
-  const manifestsFolder = manifestsFolderOf(context.chart);
+  const { _manifestsFolder: manifestsFolder = '.' } = context;
   const record: ClusterRecord = {
     library: LIBRARY_VERSION,
     tracked: {

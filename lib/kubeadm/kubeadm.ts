@@ -1,7 +1,9 @@
+import { join } from 'node:path';
+
 import { Construct } from 'constructs';
 
 import { throwIfProblems } from '../core/errors/diagnostic';
-import { OutputFile } from '../core/output/output-file';
+import { FileContent, OutputFile } from '../core/output/output-file';
 import { checkProps } from '../core/schema/props';
 import { placeSecrets } from '../core/schema/snapshot';
 import type { SecretValue } from '../core/secrets/secret-value';
@@ -272,7 +274,8 @@ export class Kubeadm implements IDistribution {
       new OutputFile(files, 'ca', { path: `${context.folder}/ca.crt`, content: secrets.kubernetesCa.certificate });
     }
     const notes = plan.input.infrastructure?._bootNotes?.(context);
-    const guide = usesInstaller(plan) ? renderInstallGuide(plan, notes) : renderBootGuide(plan, notes);
+    const renderGuide = usesInstaller(plan) ? renderInstallGuide : renderBootGuide;
+    const guide = FileContent.lazy(() => renderGuide(plan, join('dist', context._manifestsFolder ?? '.'), notes));
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     const temporary = upgradeImages(plan, context.deployed?.version).map((image) => `${image}\n`);

@@ -41,6 +41,12 @@ export interface ClusterContext {
    * @internal
    */
   readonly _hasRunbooks?: boolean;
+  /**
+   * The folder of its manifests below `outdir`, or `.`. It is final only during the synth.
+   *
+   * @internal
+   */
+  readonly _manifestsFolder?: string;
   /** The second chart of the cluster, for objects with secrets. It is created at the first call. */
   secretsChart(): Chart;
   /**

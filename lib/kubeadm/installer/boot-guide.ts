@@ -14,7 +14,7 @@ import { APPLY_SECTION } from './install-guide';
  *
  * @param notes The infrastructure's section.
  */
-export function renderBootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
+export function renderBootGuide(plan: ClusterPlan, manifests: string, notes?: readonly string[]): string {
   const sections = [
     renderIntro(plan),
     APPLY_SECTION,
@@ -22,7 +22,7 @@ export function renderBootGuide(plan: ClusterPlan, notes?: readonly string[]): s
     ...(notes === undefined ? [] : [notes]),
     renderBootOrder(plan),
     renderTroubleshooting(plan),
-    after(plan),
+    after(plan, manifests),
     ...(plan.props.phase === undefined ? [] : [byHand(plan)]),
   ];
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
@@ -179,14 +179,14 @@ function renderTroubleshooting(plan: ClusterPlan): readonly string[] {
   ];
 }
 
-function after(plan: ClusterPlan): readonly string[] {
+function after(plan: ClusterPlan, manifests: string): readonly string[] {
   const { firstMaster, props } = plan;
   const isNew = props.phase === 'bootstrap';
   return [
     '## When all nodes are Ready',
     '',
     '- Get a kubeconfig: `npx kvorum kubeconfig`, in the folder of the program. Run the `export` command that it prints.',
-    '- If the program has written manifests, such as those of the etcd backup, apply them: `kubectl apply -f dist/`.',
+    `- If the program has written manifests, such as those of the etcd backup, apply them: \`kubectl apply -f ${manifests}/\`.`,
     `- On each master, \`kubectl\` works for root, with ${ADMIN_CONFIG}.`,
     ...(isNew
       ? [

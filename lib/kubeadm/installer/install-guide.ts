@@ -14,7 +14,7 @@ export const APPLY_SECTION: readonly string[] = [
  *
  * @param notes The infrastructure's lines about creating the machines.
  */
-export function renderInstallGuide(plan: ClusterPlan, notes: readonly string[] = []): string {
+export function renderInstallGuide(plan: ClusterPlan, manifests: string, notes: readonly string[] = []): string {
   const { name, hosts, props, firstMaster } = plan;
   const script = applyScriptPath(plan);
   const command = props.phase === undefined ? `./${script} --create-cluster` : `./${script}`;
@@ -55,7 +55,7 @@ export function renderInstallGuide(plan: ClusterPlan, notes: readonly string[] =
     'In the folder of the program:',
     '',
     '- Get a kubeconfig: `npx kvorum kubeconfig`. Run the `export` command that it prints, then `kubectl get nodes`.',
-    '- Apply the manifests, or no backups run: `kubectl apply -f dist/`.',
+    `- Apply the manifests, or no backups run: \`kubectl apply -f ${manifests}/\`.`,
     ...(props.phase === 'bootstrap' ? ["- Set `phase: 'steady'` in the program, and run the synth again."] : []),
     '- Record the cluster in the lock: `npx kvorum accept --adopt`.',
     '',
