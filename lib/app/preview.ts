@@ -45,7 +45,7 @@ function toPreviewFolder(folder: string): string {
   return join(PREVIEW_FOLDER, ...parts.slice(parts[0] === PREVIEW_FOLDER ? 1 : 0).filter((part) => part !== '..'));
 }
 
-/** Makes files readable but unusable: no tool applies their folders, no script runs, and no stack can be planned. */
+/** Makes files readable but unusable: no tool applies their folders, no installer runs, and no stack can be planned. */
 export function toPreviewFiles(files: readonly PendingFile[]): readonly PendingFile[] {
   const foldersOf = (some: readonly PendingFile[]): string[] => [...new Set(some.map(({ path }) => dirname(path)))];
   const manifests = foldersOf(files.filter(({ kind }) => kind === 'manifest'));
@@ -60,7 +60,8 @@ export function toPreviewFiles(files: readonly PendingFile[]): readonly PendingF
 
 function disarm(file: PendingFile): PendingFile {
   if (file.kind === 'manifest') return file.isSecret ? file.with({ path: `${file.path}.preview` }) : file;
-  if (file.folder !== 'files' || !file.path.endsWith('.sh')) return file;
+  // An operator without the secrets needs the runbooks. Those that would deliver a secret reject its placeholder.
+  if (file.folder !== 'files' || !file.path.endsWith('.sh') || file.path.includes('/runbooks/')) return file;
   const produce = (): string =>
     Buffer.from(file.publicContent())
       .toString()

@@ -4,7 +4,7 @@ import { isCi } from '../core/ci';
 import { counted } from '../core/errors/format';
 import { toPrintable } from '../core/errors/printable';
 import { printWarning } from '../core/errors/warn';
-import { isSwitchedOn } from '../core/settings';
+import { isSwitchedOn, setting } from '../core/settings';
 import { markedClusters } from '../topology/cluster-mark';
 import { nameOf } from '../topology/cluster-name';
 import { isPreview } from './preview';
@@ -27,9 +27,11 @@ export function printSynthSummary(names: readonly string[], folders: readonly Ou
   const more = warnings === 0 ? [] : [counted(warnings, 'warning')];
   const files = folders.flatMap((folder) => folder.files);
   const news = folders.flatMap((folder) => folder.news);
-  if (isCi()) {
+  // cdk8s looks only in its own folder, and would say that a preview has written nothing.
+  const isHidden = isPreview() && setting('CDK8S_OUTDIR') !== undefined && !process.stderr.isTTY;
+  if (isCi() || isHidden) {
     const changes = news.length === 0 ? 'none changed' : `${news.length} new or changed`;
-    print([`kvorum: ${what} ${[counted(files.length, 'file'), changes, ...more].join(', ')}`]);
+    print([`kvorum: ${what} ${[`${counted(files.length, 'file')}${isPreview() ? ' in preview/' : ''}`, changes, ...more].join(', ')}`]);
   } else if (process.stderr.isTTY) {
     const width = Math.max(...folders.map(({ name }) => name.length));
     const lines = folders.map(

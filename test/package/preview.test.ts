@@ -42,17 +42,17 @@ describe('a preview', () => {
     expect(Object.values(preview).join()).not.toMatch(/token-of-|-----BEGIN [A-Z ]*PRIVATE KEY-----\n/);
     const places = { manifests: 'dist', files: 'kvorum.out', terraform: 'cdktf.out' };
     const open = JSON.parse(real['kvorum.out/report.json']!)
-      .files.filter(({ secret, path }) => !secret && !path.endsWith('.sh'))
+      .files.filter(({ secret, path }) => !secret && (!path.endsWith('.sh') || path.includes('/runbooks/')))
       .map(({ folder, path }) => `${places[folder]}/${path}`);
     expect(open.length).toBeGreaterThan(50);
     expect(open.filter((path) => preview[`preview/${path}`] !== real[path])).toEqual([]);
   });
 
-  it('has no script that runs, no secret manifest that is applied, and is ignored by git', () => {
+  it('has no installer that runs, no secret manifest that is applied, and is ignored by git', () => {
     expect(project.synth(PREVIEW)).toMatchObject(OK);
     const files = project.files(['preview']);
-    const scripts = Object.keys(files).filter((path) => files[path]!.startsWith('#!'));
-    expect(scripts.length).toBeGreaterThan(10);
+    const scripts = Object.keys(files).filter((path) => files[path]!.startsWith('#!') && !path.includes('/runbooks/'));
+    expect(scripts.length).toBeGreaterThan(5);
     // Without a PATH, a script that passed its guard could start no other program.
     const runs = (path: string) =>
       !run('/bin/bash', [path], folder(), { PATH: '' }).stderr.includes('This is a preview');
@@ -65,7 +65,10 @@ describe('a preview', () => {
   });
 
   it('marks the folder that cdk8s has emptied, until a real synth fills it', () => {
-    expect(project.synth({ ...PREVIEW, CDK8S_OUTDIR: 'dist' })).toMatchObject(OK);
+    expect(project.synth({ ...PREVIEW, CDK8S_OUTDIR: 'dist', KVORUM_QUIET: '', CI: '' })).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('kvorum: wrote a preview of the clusters prod, dev: '),
+    });
     expect(Object.keys(project.files())).toEqual(['dist/KVORUM-PREVIEW.yml']);
     project.addSecrets('prod', 'dev', 'shop');
     // The files of prod are still missing.
