@@ -1,7 +1,7 @@
 /**
  * The two pipelines of `kvorum init`, run by bash as their runners do, in a repository of their own. `npm ci` does nothing
- * there and `npx tsc` copies: the program is plain JavaScript. What a real compiler makes of a real program is in
- * test/package/readme.test.ts.
+ * there and `cdk8s synth` runs main.ts, which is plain JavaScript. test/conformance/cli/pipelines.test.ts has the real
+ * cdk8s, and a real program.
  */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -42,7 +42,7 @@ const pipelines: readonly (readonly [string, Pipeline])[] = [
 ];
 
 const program = (text: string): string => `
-  if (!process.argv.includes('--preview')) throw new Error('asks for a secret');
+  if (process.env.KVORUM_PREVIEW !== '1') throw new Error('asks for a secret');
   require('node:fs').mkdirSync('preview/dist', { recursive: true });
   require('node:fs').writeFileSync('preview/dist/prod.k8s.yaml', ${JSON.stringify(text)});
 `;
@@ -53,7 +53,7 @@ beforeEach(() => {
   mkdirSync(join(folder, 'bin'));
   for (const [name, text] of [
     ['npm', 'test "$*" = ci || test "$*" = test'],
-    ['npx', 'test "$*" = tsc && { test ! -f main.ts || cp main.ts main.js; }'],
+    ['npx', 'test "$1 ${2%@*} $3" = "--yes cdk8s-cli synth" && node < main.ts'],
   ] as const) {
     writeFileSync(join(folder, 'bin', name), `#!/bin/sh\n${text}\n`);
     chmodSync(join(folder, 'bin', name), 0o755);
@@ -165,18 +165,18 @@ describe('what reviewers see', () => {
   const scripts = pipelines[1]?.[1] ?? [];
 
   it('GitLab keeps the diff, even for a failed job, but not manifests or files', () => {
-    expect(gitlab.synth.artifacts).toMatchObject({ when: 'always', paths: ['plan.txt', 'output.diff'] });
+    expect(gitlab.synth.artifacts).toMatchObject({ when: 'always', paths: ['plan.md', 'output.diff'] });
   });
 
   it('GitHub keeps the diff', () => {
     const upload = steps.find((step) => step.uses?.startsWith('actions/upload-artifact@'));
-    expect(upload?.with?.path).toBe('output.diff');
+    expect(upload?.with?.path).toBe('plan.md\noutput.diff');
   });
 
   it('the GitHub summary is a fenced block, whatever the manifests contain', () => {
     clone(program('a: |\n  ```\n  text\nb: 1\n'), program('a: |\n  ```\n  text\nb: 2\n'));
     expect(run(scripts)).toMatchObject({ status: 0 });
-    expect(summary()).toMatch(/^No lock guards the cluster yet\. .*\n`/);
+    expect(summary()).toMatch(/^No lock guards the cluster yet\. .*\n\n`/);
     expect(summary().endsWith(`\n\`\`\`\`\`\`diff\n${diff()}\n\`\`\`\`\`\`\n`)).toBe(true);
     expect(summary().match(/^ {0,3}`{6,}/gm)).toHaveLength(2);
   });

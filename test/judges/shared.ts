@@ -36,6 +36,7 @@ export type Judge =
   | 'skopeo'
   | 'rsync'
   | 'shellcheck'
+  | 'actionlint'
   | 'etcdctl-3.6'
   | 'etcdutl-3.6'
   | 'etcd-3.7'

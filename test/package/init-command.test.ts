@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { load } from 'js-yaml';
@@ -77,51 +77,6 @@ it('the app in cdk8s.yaml runs the current sources: in a fresh project, after an
   expect(stderr).toMatch(/cluster\.ts.*error TS/);
 });
 
-it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in the running cluster', () => {
-  expect(init('reviewed', '--distribution', 'kubeadm')).toMatchObject({ status: 0 });
-  symlinkSync('../node_modules', inFolder('reviewed', 'node_modules'));
-  // The packages are there already.
-  mkdirSync(inFolder('commands'));
-  const command = join(repo.folder, 'node_modules/kvorum/build/cli/main.js');
-  writeFileSync(inFolder('commands', 'npm'), '#!/bin/sh\n', { mode: 0o755 });
-  // The last test checks the types of this program, so three compilations here need not.
-  const npx = `#!/bin/sh
-case "$*" in
-  tsc) exec "${repo.folder}/node_modules/.bin/tsc" --noCheck ;;
-  '--no kvorum '*) shift 2; exec node ${command} "$@" ;;
-  *) echo "unexpected: npx $*" >&2; exit 1 ;;
-esac
-`;
-  writeFileSync(inFolder('commands', 'npx'), npx, { mode: 0o755 });
-  const env = {
-    PATH: `${inFolder('commands')}:${process.env.PATH}`,
-    GITHUB_STEP_SUMMARY: inFolder('reviewed', 'summary'),
-  };
-  const sh = (line: string): Outcome => run('bash', ['-e', '-o', 'pipefail', '-c', line], inFolder('reviewed'), env);
-  expect(
-    sh('npx tsc; node main.js --preview; npx --no kvorum accept --adopt --output preview/kvorum.out'),
-  ).toMatchObject({
-    status: 0,
-  });
-  expect(sh('mkdir .base; cp -r *.ts *.json .base; ln -s ../node_modules .base')).toMatchObject({ status: 0 });
-  const program = readFileSync(inFolder('reviewed', 'cluster.ts'), 'utf8');
-  writeFileSync(
-    inFolder('reviewed', 'cluster.ts'),
-    program.replace('new Kubeadm({', "$& kubelet: { providerID: 'intruder' },"),
-  );
-  const { jobs } = load(readFileSync(inFolder('reviewed', '.github/workflows/synth.yml'), 'utf8')) as {
-    readonly jobs: { readonly synth: { readonly steps: readonly { readonly run?: string }[] } };
-  };
-  for (const line of jobs.synth.steps.flatMap((step) => step.run ?? [])) {
-    expect([line, sh(line)]).toEqual([line, expect.objectContaining({ status: 0 })]);
-  }
-  const difference = readFileSync(inFolder('reviewed', 'output.diff'), 'utf8');
-  expect(difference).toMatch(/^\+.*intruder/m);
-  expect(difference).toContain('master-2');
-  expect(difference).not.toMatch(/runbooks|PRIVATE KEY/);
-  expect(readFileSync(inFolder('reviewed', 'summary'), 'utf8')).toMatch(/^## This change\n[^]*machine master-0/);
-});
-
 itOnLinux('kvorum init asks on a terminal, until the answer is one that it takes', () => {
   const command = `${process.execPath} node_modules/kvorum/build/cli/main.js init asked`;
   // script gives the command a terminal of its own, and types what it reads.
@@ -151,7 +106,7 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
   writeFileSync(inFolder('tsconfig.json'), JSON.stringify({ extends: `./${names[0]}/tsconfig.json`, include }));
   expect(repo.tsc()).toMatchObject({ status: 0, stdout: '' });
   for (const name of names) {
-    expect(run(process.execPath, ['main.js', '--preview'], inFolder(name))).toMatchObject({
+    expect(run(process.execPath, ['main.js'], inFolder(name), { KVORUM_PREVIEW: '1' })).toMatchObject({
       status: 0,
       stderr: expect.not.stringMatching(/KV5764|KV670/),
     });

@@ -9,7 +9,7 @@ import { EmptyRepo } from './empty-repo';
 
 // The README's program in a project that is set up as docs/installation.md says. Only the downloads are links.
 
-const PAGES = ['README.md', 'docs/installation.md', 'docs/how-to/ci.md'];
+const PAGES = ['README.md', 'docs/installation.md'];
 const blocks = PAGES.flatMap((page) => blocksOf(readFileSync(join(checkout, page), 'utf8')));
 const block = (language: string, word: string): string => {
   const found = blocks.find((b) => b.language === language && b.text.includes(word));
@@ -24,12 +24,6 @@ const PROGRAMS = {
     .replace('declare const chart: Chart', "const chart = new Chart(app, 'platform')"),
   forgotten: program.replace(/.*master-2.*\n/, ''),
   smaller: program.replace(/.*master-[12].*\n/g, '').replace('replicas: 3', 'replicas: 1'),
-  review: program.replace(
-    'const app = new ClusterApp();\n',
-    block('ts', '--preview')
-      .match(/^const .*\n/gm)!
-      .join(''),
-  ),
 };
 type Name = keyof typeof PROGRAMS;
 
@@ -77,7 +71,7 @@ function compileAll(): void {
 }
 
 /** Makes a program the main.ts of the folder, and runs the command of cdk8s.yaml after its compile step. */
-function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'home') }, options = '') {
+function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'home') }) {
   for (const extension of EXTENSIONS) {
     const text = compiled.get(`${name}.${extension}`)!;
     write(`main.${extension}`, text.replaceAll(`${name}.js`, 'main.js').replaceAll(`${name}.ts`, 'main.ts'));
@@ -85,7 +79,7 @@ function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'h
   const command =
     /^app: npx --no tsc >&2 && (.*)$/m.exec(readFileSync(join(repo.folder, 'cdk8s.yaml'), 'utf8'))?.[1] ?? '';
   expect(block('sh', 'npx tsc')).toContain(`npx tsc && ${command}\n`);
-  return run('sh', ['-c', `${command}${options}`], repo.folder, env);
+  return run('sh', ['-c', command], repo.folder, env);
 }
 
 describe('README.md, in an empty folder', () => {
@@ -141,13 +135,13 @@ describe('README.md, in an empty folder', () => {
 
   it('for a review it needs no secret, and writes none', () => {
     const nobody = { HOME: join(repo.folder, 'nobody') };
-    const refused = synth('review', nobody);
+    const refused = synth('main', nobody);
     expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining('kvorum-prod') });
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
-    expect(synth('review', nobody, ' --preview')).toEqual({ status: 0, stdout: '', stderr: '' });
-    const placeholders = readFileSync(join(repo.folder, 'preview/dist/prod-secrets.k8s.yaml'), 'utf8');
+    expect(synth('main', { ...nobody, KVORUM_PREVIEW: '1' })).toEqual({ status: 0, stdout: '', stderr: '' });
+    const placeholders = readFileSync(join(repo.folder, 'preview/dist/prod-secrets.k8s.yaml.preview'), 'utf8');
     expect(placeholders).toContain('kind: SSHCredentials');
-    expect(synth('review')).toMatchObject({ status: 0 });
+    expect(synth('main')).toMatchObject({ status: 0 });
     const real = readFileSync(join(repo.folder, 'dist/prod-secrets.k8s.yaml'), 'utf8');
     // The key, and nothing else, is another one.
     const withoutKey = (text: string): string => text.replace(/privateSSHKey: .*(\n {4,}.*)*/, '');

@@ -106,13 +106,10 @@ it('the accept job starts for the deployed branch, and manually', () => {
 
 describe.each(['github', 'gitlab'] as const)('the merge request job of %s', (ci) => {
   const step = (part: string): string => commandsOf(ci, 'synth').find((line) => line.includes(part))!;
-  const page = ci === 'github' ? 'summary' : 'plan.txt';
+  const page = 'plan.md';
   const planned = (code: number): ReturnType<typeof shell> => {
     writeFileSync(at('npx'), `#!/bin/sh\necho "$*"\nexit ${code}\n`, { mode: 0o755 });
-    return shell(step('kvorum plan'), folder(), {
-      PATH: `${folder()}:${process.env.PATH}`,
-      GITHUB_STEP_SUMMARY: at('summary'),
-    });
+    return shell(step('kvorum plan'), folder(), { PATH: `${folder()}:${process.env.PATH}` });
   };
 
   it.each([

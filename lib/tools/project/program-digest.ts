@@ -24,7 +24,7 @@ const CODE = /\.[cm]?[jt]sx?$/;
 const TEST = /\.(?:test|spec)\.[^.]+$/;
 /** Possible source files of a program, outside hidden folders. Pipelines leave other files in a checkout. */
 const SOURCE = /^(?!\.|.*\/\.).*\.(?:[cm]?[jt]sx?|json|ya?ml)$/;
-/** `kvorum init` programs use this to choose their app. The clusters are the same either way. */
+/** Programs from an earlier `kvorum init` use this to choose their app. The clusters are the same either way. */
 const PREVIEW = "process.argv.includes('--preview')";
 /** Ways for a program to read values from outside the repository. */
 const OUTSIDE =

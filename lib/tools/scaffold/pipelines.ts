@@ -1,4 +1,5 @@
 import type { Choices } from './choices';
+import { PLAN_FILE, renderCommentScript } from './plan-comment';
 
 /**
  * The pipeline files: one shows what a merge request changes, and the other records applied changes in the lock. They
@@ -11,12 +12,21 @@ export function renderPipeline(ci: Choices['ci']): Readonly<Record<string, strin
   return { '.github/workflows/synth.yml': GITHUB, '.github/workflows/accept.yml': GITHUB_ACCEPT };
 }
 
-/** Runs a command that needs a lock, or explains how to create one. */
-const ifLocked = (command: string, file: string): readonly string[] => [
+/** cdk8s-cli is not a dependency of the project, because it would add about 90 MB to every install. */
+const CDK8S_SYNTH = 'npx --yes cdk8s-cli@2.207.105 synth --no-check-upgrade';
+
+const SYNTH_COMMENT = '# A preview goes to preview/, and needs no secrets. Change the 0 to 1 to fail on warnings.';
+const SYNTH = `KVORUM_PREVIEW=1 KVORUM_FAIL_ON_WARNINGS=0 ${CDK8S_SYNTH}`;
+
+/** If the base has no program, or one that fails, everything is shown as new. */
+const SYNTH_BASE = `mkdir -p .base/preview; (cd .base && npm ci && KVORUM_PREVIEW=1 ${CDK8S_SYNTH}) || true`;
+
+/** Exit codes above 1 mean that there are changes. */
+const PLAN: readonly string[] = [
   'if ls ./*.lock.json > /dev/null 2>&1; then',
-  `  ${command}`,
+  `  npx --no kvorum plan --since .base/preview --markdown > ${PLAN_FILE} || test $? -gt 1`,
   'else',
-  `  echo 'No lock guards the cluster yet. Once it runs: npx kvorum accept --adopt' >> ${file}`,
+  `  echo 'No lock guards the cluster yet. Once it runs: npx kvorum accept --adopt' > ${PLAN_FILE}`,
   'fi',
 ];
 
@@ -42,30 +52,43 @@ const push = (permission: string): readonly string[] => [
 ];
 
 const indented = (lines: readonly string[], width: number): string =>
-  lines.map((line) => `${' '.repeat(width)}${line}\n`).join('');
+  lines.map((line) => `${line === '' ? '' : ' '.repeat(width)}${line}\n`).join('');
 
-const GITLAB = `# Shows what a merge request changes: in the running clusters (plan.txt), and in all files but the runbooks (output.diff).
-# It needs no secrets.
+const GITLAB = `# Shows what a merge request changes: in the running clusters (${PLAN_FILE}), and in all files but the runbooks (output.diff).
 synth:
   image: node:26
   script:
     - npm ci
-    - npx tsc
+    ${SYNTH_COMMENT}
+    - ${SYNTH}
     - git fetch --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
     - rm -rf .base
     - git worktree add --force .base "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - mkdir -p .base/preview
-    - (cd .base && npm ci && npx tsc && node main.js --preview) || true
+    - ${SYNTH_BASE}
     - |
-${indented(ifLocked('npx --no kvorum plan --since .base/preview | tee plan.txt || test $? -gt 1', 'plan.txt'), 6)}    - node main.js --preview
-    - |
+${indented(PLAN, 6)}    - |
 ${indented(COMPARISON, 6)}    - npm test
   artifacts:
     when: always
     expose_as: changes
-    paths: [plan.txt, output.diff]
+    paths: [${PLAN_FILE}, output.diff]
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+
+# Keeps one comment with the plan on the merge request. It needs the variable KVORUM_COMMENT_TOKEN: a project access token with
+# the role Reporter and the scope api. Limit the variable to the environment plan-comment, so that no other job gets it.
+comment:
+  image: node:26
+  needs: [synth]
+  environment: { name: plan-comment, action: access }
+  resource_group: kvorum-comment-$CI_MERGE_REQUEST_IID
+  variables: { GIT_STRATEGY: empty }
+  script:
+    - |
+${indented(renderCommentScript('gitlab'), 6)}  rules:
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+      when: always
+      allow_failure: true
 
 # Records in the lock what was applied. Start it after each apply. If a job of this pipeline applies, name that job in
 # \`needs\`, and remove \`when: manual\`.
@@ -83,29 +106,55 @@ ${indented(push('see Settings, CI/CD, Job token permissions, Allow Git push requ
       allow_failure: true
 `;
 
-const GITHUB = `# Shows what a pull request changes: in the running clusters, and in all files but the runbooks. The summary has both, and
-# output.diff the whole comparison. It needs no secrets.
+const GITHUB = `# Shows what a pull request changes: in the running clusters (${PLAN_FILE}), and in all files but the runbooks (output.diff).
+# The run's summary has both.
 on: pull_request
+permissions: { contents: read }
+concurrency: { group: 'kvorum-synth-\${{ github.event.number }}', cancel-in-progress: true }
 jobs:
   synth:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/checkout@v4
-        with: { ref: '\${{ github.base_ref }}', path: .base }
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+        with: { persist-credentials: false }
+      - uses: actions/checkout@v7
+        with: { ref: '\${{ github.base_ref }}', path: .base, persist-credentials: false }
+      - uses: actions/setup-node@v6
         with: { node-version: 26 }
-      - run: npm ci && npx tsc
-      - run: mkdir -p .base/preview; (cd .base && npm ci && npx tsc && node main.js --preview) || true
+      - run: npm ci
+      ${SYNTH_COMMENT}
+      - run: ${SYNTH}
+      - run: ${SYNTH_BASE}
       - run: |
-${indented(ifLocked('npx --no kvorum plan --since .base/preview --markdown >> "$GITHUB_STEP_SUMMARY" || test $? -gt 1', '"$GITHUB_STEP_SUMMARY"'), 10)}      - run: node main.js --preview
-      - run: |
+${indented(PLAN, 10)}      - run: |
 ${indented(COMPARISON, 10)}      # A summary can have at most 1 MiB.
-      - run: (echo '\`\`\`\`\`\`diff'; head -c 900000 output.diff; echo; echo '\`\`\`\`\`\`') >> "$GITHUB_STEP_SUMMARY"
-      - uses: actions/upload-artifact@v4
-        with: { name: output.diff, path: output.diff }
+      - if: '!cancelled()'
+        run: |
+          touch ${PLAN_FILE} output.diff
+          (head -c 100000 ${PLAN_FILE}; echo; echo '\`\`\`\`\`\`diff'; head -c 900000 output.diff; echo; echo '\`\`\`\`\`\`') >> "$GITHUB_STEP_SUMMARY"
+      - if: '!cancelled()'
+        uses: actions/upload-artifact@v7
+        with: { name: changes, path: "${PLAN_FILE}\\noutput.diff", overwrite: true }
       - run: npm test
-`;
+
+  # Keeps one comment with the plan on the pull request. Only this job may write, and it runs no code of the project.
+  comment:
+    needs: synth
+    if: '!cancelled()'
+    runs-on: ubuntu-latest
+    permissions: { pull-requests: write }
+    steps:
+      - uses: actions/setup-node@v6
+        with: { node-version: 26 }
+      - uses: actions/download-artifact@v8
+        with: { name: changes }
+        continue-on-error: true
+      - env:
+          KVORUM_COMMENT_TOKEN: \${{ github.token }}
+          REQUEST: \${{ github.event.number }}
+          COMMIT: \${{ github.event.pull_request.head.sha }}
+        run: |
+${indented(renderCommentScript('github'), 10)}`;
 
 const GITHUB_ACCEPT = `# Records in the lock what was applied. Start it after each apply, or call it from the workflow that applies:
 #   accept: { needs: apply, uses: ./.github/workflows/accept.yml, permissions: { contents: write } }
@@ -118,8 +167,8 @@ jobs:
     runs-on: ubuntu-latest
     env: { BRANCH: '\${{ github.ref_name }}' }
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v6
         with: { node-version: 26 }
       - run: npm ci
       - run: npx --no kvorum accept --ordinary

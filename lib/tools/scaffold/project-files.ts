@@ -2,6 +2,7 @@ import { sortKeys } from '../../changes/lock/lock-text';
 import type { Choices } from './choices';
 import { clusterProgram, importLine } from './cluster-programs';
 import { renderPipeline } from './pipelines';
+import { PLAN_FILE } from './plan-comment';
 import { renderReadme } from './readme';
 
 /** The versions that a new program depends on, by package name. */
@@ -30,14 +31,7 @@ import './compile-cache.js';
 ${importLine(['ClusterApp'], 'kvorum')}
 import { cluster } from './cluster.js';
 
-// A preview needs no secrets: it contains placeholders, and is written to a separate folder.
-const preview = {
-  outdir: 'preview/dist',
-  kvorumOutdir: 'preview/kvorum.out',
-  terraformOutdir: 'preview/cdktf.out',
-  lock: 'kvorum.lock.json',
-};
-const app = process.argv.includes('--preview') ? ClusterApp.forTesting(preview) : new ClusterApp();
+const app = new ClusterApp();
 cluster(app);
 app.synth();
 `;
@@ -93,6 +87,8 @@ output: dist
 const GITIGNORE = `/node_modules/
 /*.js
 /*.js.map
+/imports/**/*.js
+/imports/**/*.js.map
 # If GitOps reads the manifests from this repository, remove the next line: dist/.gitignore keeps the secrets out.
 /dist/
 /kvorum.out/
@@ -104,7 +100,7 @@ const GITIGNORE = `/node_modules/
 /terraform.*.tfstate*
 /.base/
 /output.diff
-/plan.txt
+/${PLAN_FILE}
 `;
 
 const NO_DOWNLOADS = `# npx runs only installed packages, unless you pass --yes. Otherwise \`npx kvorum\` before \`npm install\` would download
@@ -134,7 +130,7 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
     engines: { node: '>=26' },
     type: esm ? 'module' : 'commonjs',
     scripts: {
-      preview: 'tsc && node --enable-source-maps main.js --preview',
+      preview: 'tsc && KVORUM_PREVIEW=1 node --enable-source-maps main.js',
       synth: 'tsc && node --enable-source-maps main.js',
       test: `tsc && ${jest}`,
     },

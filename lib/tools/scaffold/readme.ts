@@ -40,7 +40,7 @@ Run \`npm install\` first, and commit \`package-lock.json\`.
 | \`npm run preview\` | writes all files to \`preview/\`, with placeholders for secrets |
 | \`npm test\` | runs \`main.test.ts\` |
 | \`${needs(choices)}\` | writes all files, including secrets |
-| \`npx --yes cdk8s-cli synth\` | does the same with the cdk8s command, but writes no Terraform stacks |
+| \`npx --yes cdk8s-cli synth\` | does the same with the cdk8s command |
 | \`npx kvorum plan\` | shows what the program would change in the running cluster |
 | \`npx kvorum apply\` | creates the cluster, or makes these changes |
 
