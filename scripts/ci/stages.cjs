@@ -64,6 +64,7 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
+  'conformance/readme',
   'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|deckhouse/settings|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
@@ -73,7 +74,7 @@ const REAL_PROGRAMS = [
   'conformance/(changes|kubeadm/etcd-guard|machine/installer-host)',
   'conformance/terraform/(terraform-(apply|workers|masters)|state-lock)',
   // Leaks.
-  'conformance/kubeadm/intermediate-ca',
+  'conformance/(kubeadm/intermediate-ca|preview)',
   'conformance/(cli/apply|cli/restore|cli/diff|cli/server-check|deckhouse/properties|hostile-texts|terraform/terraform-user-data)',
 ];
 

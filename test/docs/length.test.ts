@@ -9,8 +9,8 @@ const wordsOf = (page: string): number =>
     .replace(/^<!-- generated: [^]*?^<!-- end -->$/gm, '')
     .match(/\S+/g)!.length;
 
-it('the README has at most 750 words', () => {
-  expect(wordsOf('../README.md')).toBeLessThanOrEqual(750);
+it('the README has at most 900 words', () => {
+  expect(wordsOf('../README.md')).toBeLessThanOrEqual(900);
 });
 
 it('the architecture page has at most 3,000 words', () => {

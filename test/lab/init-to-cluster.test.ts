@@ -4,7 +4,9 @@
  */
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 
+import { textOf } from '../docs/guides';
 import { blocksOf } from '../docs/page';
 import { commandsOf } from '../docs/tutorial';
 import type { Reader } from '../docs/tutorial';
@@ -29,6 +31,7 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   let project: string;
   let home: string;
   let reader: Reader;
+  let installed: string;
   const readStates = () => lab.execOn(NODES, PRINT_STATE);
   const readLog = () => readFileSync(join(project, 'kvorum.out/prod/apply.log'), 'utf8');
   const readLock = () => readFileSync(join(project, 'kvorum.lock.json'), 'utf8');
@@ -55,9 +58,26 @@ describeConformance('the program from kvorum init on stock Debian', { judges: la
   });
 
   step('kvorum apply asks, creates the cluster, and leaves a verified backup and a lock', async () => {
-    expect(await reader.follow(TUTORIAL, 'Install')).toMatch(/Trust these keys\?[^]*Apply this to prod\?/);
+    installed = await reader.follow(TUTORIAL, 'Install');
+    expect(installed).toMatch(/Trust these keys\?[^]*Apply this to prod\?/);
     expect(pathsBelow(join(home, '.kvorum/backups/prod'))).toContainEqual(expect.stringMatching(/\/etcd\.db$/));
     expect(readLock()).toContain('master-2');
+  });
+
+  step("kvorum's README shows these commands, and lines of this output", () => {
+    const commands = commandsOf('../README.md', 'Create a kubeadm cluster').trim().split('\n');
+    expect(
+      commandsOf(TUTORIAL)
+        .split('\n')
+        .filter((line) => commands.includes(line)),
+    ).toEqual(commands);
+    const linesOf = (text: string) =>
+      stripVTControlCharacters(text)
+        .replace(/\d+ s\)/g, 'N s)')
+        .trim()
+        .split(/[\r\n]+/);
+    const shown = linesOf(blocksOf(textOf('../README.md')).find(({ language }) => language === 'text')!.text);
+    expect([...new Set(linesOf(installed))].filter((line) => shown.includes(line))).toEqual(shown);
   });
 
   step('the log has no secret', () => {

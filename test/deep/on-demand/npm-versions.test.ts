@@ -67,7 +67,7 @@ describeConformance('npm', {}, () => {
 
     it('runs the first commands of the README, and npm ci in a clone of the new program', () => {
       const start = blocksOf(readme).find(({ text }) => text.includes('kvorum init'))!.text;
-      mustRun(confirmed(start.replace('GIT_URL', url)));
+      mustRun(`${confirmed(start.replace('GIT_URL', url))}npm run preview && npm test`);
       expect(dependencyOf('my-cluster').replace(/#[0-9a-f]{40}$/, '#COMMIT')).toBe(`git+${url}#COMMIT`);
       mustRun(`${COMMIT} && git clone -q . ../clone`, 'my-cluster');
       mustRun('npm ci && npm run preview', 'clone');

@@ -7,24 +7,38 @@ import { blocksOf } from '../docs/page';
 import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
-// The README's program in a project that is set up as docs/installation.md says. Only the downloads are links.
+// A program in a project that is set up as docs/installation.md says. Only the downloads are links.
 
-const PAGES = ['README.md', 'docs/installation.md'];
-const blocks = PAGES.flatMap((page) => blocksOf(readFileSync(join(checkout, page), 'utf8')));
+const blocks = blocksOf(readFileSync(join(checkout, 'docs/installation.md'), 'utf8'));
 const block = (language: string, word: string): string => {
   const found = blocks.find((b) => b.language === language && b.text.includes(word));
-  if (found === undefined) throw new Error(`the pages have no such block: ${word}`);
+  if (found === undefined) throw new Error(`the page has no such block: ${word}`);
   return found.text;
 };
-const program = block('ts', 'new ExistingHosts');
-const PROGRAMS = {
-  main: program,
-  single: `import { App } from 'cdk8s';\nconst app = new App();\n${block('ts', 'declare const chart')}app.synth();\n`
-    .replace('import type', 'import')
-    .replace('declare const chart: Chart', "const chart = new Chart(app, 'platform')"),
-  forgotten: program.replace(/.*master-2.*\n/, ''),
-  smaller: program.replace(/.*master-[12].*\n/g, '').replace('replicas: 3', 'replicas: 1'),
-};
+const program = `import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { Cni, Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
+
+const app = new ClusterApp();
+new MultiMasterCluster(app, 'prod', {
+  replicas: 3,
+  distribution: new Deckhouse({
+    release: DeckhouseRelease.V1_76,
+    cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
+    deckhouse: { releaseChannel: 'Stable' },
+  }),
+  infrastructure: new ExistingHosts({
+    masters: [
+      { name: 'master-0', address: '10.0.0.10' },
+      { name: 'master-1', address: '10.0.0.11' },
+      { name: 'master-2', address: '10.0.0.12' },
+    ],
+    workers: [{ name: 'worker-0', address: '10.0.0.20' }],
+    ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/kvorum-prod') },
+  }),
+});
+app.synth();
+`;
+const PROGRAMS = { main: program, forgotten: program.replace(/.*master-2.*\n/, '') };
 type Name = keyof typeof PROGRAMS;
 
 let repo: EmptyRepo;
@@ -82,7 +96,7 @@ function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'h
   return run('sh', ['-c', command], repo.folder, env);
 }
 
-describe('README.md, in an empty folder', () => {
+describe('a project that follows the installation page', () => {
   it('its program compiles and runs', () => {
     expect(synth('main')).toEqual({ status: 0, stdout: '', stderr: '' });
     expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual([
@@ -90,11 +104,6 @@ describe('README.md, in an empty folder', () => {
       'prod-secrets.k8s.yaml',
       'prod.k8s.yaml',
     ]);
-  });
-
-  it('its single construct works in the chart of a plain App', () => {
-    expect(synth('single')).toEqual({ status: 0, stdout: '', stderr: '' });
-    expect(readFileSync(join(repo.folder, 'dist/platform.k8s.yaml'), 'utf8')).toContain('kind: NodeGroup');
   });
 
   it('its .gitignore ignores the secrets, and not the files to commit', () => {
@@ -121,16 +130,6 @@ describe('README.md, in an empty folder', () => {
     const { status, stderr } = synth('forgotten');
     expect([status, stderr]).toEqual([1, expect.stringMatching(/^KvorumError: KV2002 [^]*main\.ts:5:1/)]);
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
-  });
-
-  it('the plan that it shows is that of one master', () => {
-    const kvorum = (...args: readonly string[]) =>
-      repo.node('node_modules/kvorum/build/cli/main.js', ...args, '--output', 'kvorum.out');
-    expect(synth('main')).toMatchObject({ status: 0 });
-    expect(kvorum('accept', '--adopt')).toMatchObject({ status: 0 });
-    expect(synth('smaller')).toMatchObject({ status: 0 });
-    expect(kvorum('plan')).toMatchObject({ status: 3, stdout: expect.stringContaining(block('text', 'held back')) });
-    expect(readFileSync(join(repo.folder, 'dist/prod.k8s.yaml'), 'utf8')).toContain('name: master-2');
   });
 
   it('for a review it needs no secret, and writes none', () => {
