@@ -34,20 +34,26 @@ export function rememberSynth(outputs: readonly string[]): void {
  */
 export function isOutdated(output: string, clusters: readonly string[] = []): boolean {
   const folders = clusters.length === 0 ? [output] : clusters.map((name) => join(output, name));
-  return folders.some((folder) => hasSameSources(folder) === false);
+  return folders.map(compareSources()).includes(false);
 }
 
-/** Whether the sources of the program are those of the last synth that succeeded. Undefined if that is unknown. */
-export function hasSameSources(output: string): boolean | undefined {
-  try {
-    const record = lastSynthPath(output);
-    if (record === undefined) return undefined;
-    const { folder, sources } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
-    const current = typeof folder === 'string' ? digestOfSources(folder) : undefined;
-    return current === undefined ? undefined : current === sources;
-  } catch {
-    return undefined;
-  }
+/**
+ * A test of whether the sources of the program are those of the last synth that wrote a folder. Its result is undefined if
+ * that is unknown. It reads the sources only once.
+ */
+export function compareSources(): (output: string) => boolean | undefined {
+  const digests = new Map<string, string | undefined>();
+  return (output) => {
+    try {
+      const record = lastSynthPath(output);
+      if (record === undefined) return undefined;
+      const { folder, sources } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
+      const current = typeof folder === 'string' ? digests.getOrInsertComputed(folder, digestOfSources) : undefined;
+      return current === undefined ? undefined : current === sources;
+    } catch {
+      return undefined;
+    }
+  };
 }
 
 /** When the program in the working folder last wrote its output, in milliseconds. Undefined if that is unknown. */

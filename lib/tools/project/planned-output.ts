@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
-import { isOutdated } from '../../app/last-synth';
+import { compareSources } from '../../app/last-synth';
 import { runbookFiles } from '../../changes/journal';
 import { OWNER_EXTENSION } from '../../changes/owner';
 import { IDENTITY_FILE } from '../../runbooks/script/identity';
@@ -23,6 +23,7 @@ const COMPARED = ['shape.json', 'plan.json', LOGIN_FILE, `runbooks/${IDENTITY_FI
 /** Compares the plan of an app with its output folder. */
 export function plannedOutputs(app: AppPlan): readonly PlannedOutput[] {
   const lockPath = app.lock === null ? '' : relative('.', app.lock);
+  const hasSameSources = compareSources();
   return clustersBelow(app.folder).map((planned) => {
     const folder = join(app.output, planned.name);
     const isSame = (file: string): boolean => readText(join(folder, file)) === readText(join(planned.folder, file));
@@ -31,7 +32,10 @@ export function plannedOutputs(app: AppPlan): readonly PlannedOutput[] {
       folder,
       lockPath,
       deployed: app.lock === null ? undefined : readEntry(lockPath, planned),
-      isCurrent: app.errors.length === 0 && !isOutdated(folder) && [...COMPARED, ...ownerFiles(folder)].every(isSame),
+      isCurrent:
+        app.errors.length === 0 &&
+        hasSameSources(folder) !== false &&
+        [...COMPARED, ...ownerFiles(folder)].every(isSame),
     };
   });
 }

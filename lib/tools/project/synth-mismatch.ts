@@ -1,4 +1,4 @@
-import { hasSameSources } from '../../app/last-synth';
+import { compareSources } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
 import { describeChange, runbooksIn } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
@@ -31,6 +31,7 @@ export interface SynthMismatch {
  */
 export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonly string[]): readonly SynthMismatch[] {
   const outputs = new Set(apps.filter(({ isOfLock }) => isOfLock).map(({ places }) => places.output));
+  const hasSameSources = compareSources();
   return [...outputs].flatMap((output) => {
     const writers = apps.filter(({ places }) => places.output === output);
     try {

@@ -6,7 +6,7 @@ import { digestOfProgram } from '../../project/program-digest';
 import type { ClusterOutput } from '../cluster-output';
 
 /** Whether a row is only about fields that a newer library tracks. With the same program, nobody has anything to do. */
-export function isNewlyTracked({ name, deployed, wanted, rows, lockPath, output }: ClusterOutput, row: Row): boolean {
+export function isNewlyTracked({ name, deployed, wanted, rows, lockPath, folder }: ClusterOutput, row: Row): boolean {
   if (row.effect !== 'not compared' || row.delivery !== 'person' || deployed === undefined) return false;
   // Only the cluster can confirm facts such as its networks.
   if (
@@ -14,5 +14,5 @@ export function isNewlyTracked({ name, deployed, wanted, rows, lockPath, output 
     assumedFacts(wanted).some(({ key }) => !isCompared(deployed, wanted, key))
   )
     return false;
-  return isProgramOfLock({ name, deployed, changes: rows }, lockPath, digestOfProgram(output));
+  return isProgramOfLock({ name, deployed, changes: rows }, lockPath, digestOfProgram(folder));
 }

@@ -24,10 +24,10 @@ import type { AppliedSecret } from './applied-record';
 import { APPLIED_SECRET, describeApplied } from './applied-record';
 
 /** The cluster as the program describes it, in the form that the lock stores. */
-export function recordOfProgram({ wanted, folder, output }: ClusterOutput): ClusterRecord {
+export function recordOfProgram({ wanted, folder }: ClusterOutput): ClusterRecord {
   const { moved: _moved, defaulted: _defaulted, ...record } = wanted;
   const keys = keysIn(folder);
-  const program = digestOfProgram(output);
+  const program = digestOfProgram(folder);
   return { ...record, ...(keys && { keys }), ...(program !== undefined && { program }) };
 }
 
