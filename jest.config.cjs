@@ -36,7 +36,7 @@ const SLOW = [
   'tools/sent-objects',
   'app/(writer/killed|leak|synth/same-as-cdk8s)',
   'audit/earlier-rules',
-  'changes/(plan-laws|example-laws)',
+  'changes/(plan-laws|example-laws|shown-values)',
   'cluster/single-constructs/same-rows',
   'deckhouse/changes/(field-effects|machine-change|wipe-law)',
   'cluster/(secret-law|plain-secrets|rendered-charts)',

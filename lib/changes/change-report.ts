@@ -1,3 +1,4 @@
+import { counted } from '../core/errors/format';
 import { isPlain } from '../core/schema/type-guards';
 import type { Color } from '../core/terminal/style';
 import { PLAIN } from '../core/terminal/style';
@@ -7,7 +8,8 @@ import type { ClusterRecord } from './lock/cluster-record';
 import { contentsOf, diffContents } from './lock/contents';
 import { isSame } from './lock/lock-text';
 import { isOfConstructs } from './lock/record-parts';
-import { valueLabel } from './lock/stored-values';
+import { IMAGE_PATH } from './lock/shown-values';
+import { STORED, valueLabel } from './lock/stored-values';
 
 /** A cluster with the changes that the program makes to it. */
 export interface ChangedCluster {
@@ -24,7 +26,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'needs a runbook': 'needs a runbook',
   'held back': 'held back until the runbook is done',
   'new machines only': 'existing machines are not changed',
-  'needs apply.sh': 'apply.sh delivers it, to one host at a time',
+  'needs apply.sh': 'updates hosts over SSH, one at a time',
   unknown: 'effect unknown: review before you apply',
   'not compared': 'not compared yet: `kvorum accept` adds it to the lock',
   'stops machines': 'stops the machine, and starts it again',
@@ -69,6 +71,7 @@ export function formatRows(
   const rows = (style.width === undefined ? changes : foldEqualChanges(changes)).map((change) => ({
     cells: [`${markOf(change)} ${whatOf(change)}`, formatValues(change), describe(change)],
     color: COLORS[markOf(change)],
+    below: change.rules,
   }));
   return formatTable(rows, style);
 }
@@ -76,8 +79,8 @@ export function formatRows(
 /** Merges changes that differ only in the name of their subject: `machine master-0, master-1`. */
 function foldEqualChanges(changes: readonly Change[]): readonly Change[] {
   const groups = Map.groupBy(changes, (change) => {
-    const { subject, property, before, after } = change;
-    return JSON.stringify([subject.split(' ')[0], property, before, after, describeEffect(change)]);
+    const { subject, property, before, after, rules } = change;
+    return JSON.stringify([subject.split(' ')[0], property, before, after, rules, describeEffect(change)]);
   });
   return [...groups.values()].map(([first, ...others]) => ({
     ...first!,
@@ -89,11 +92,11 @@ function foldEqualChanges(changes: readonly Change[]): readonly Change[] {
 export function formatChangesMarkdown(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) => {
     const rows = cluster.changes.map((change) => [
-      `${markOf(change)} ${whatOf(change)}`.trim(),
-      formatValues(change),
-      describeEffect(change),
+      escapeCell(`${markOf(change)} ${whatOf(change)}`.trim()),
+      [formatValues(change), ...(change.rules ?? [])].map(escapeCell).join('<br>'),
+      escapeCell(describeEffect(change)),
     ]);
-    const table = rows.map((row) => `| ${row.map(escapeCell).join(' | ')} |`);
+    const table = rows.map((row) => `| ${row.join(' | ')} |`);
     const head = ['| | change | effect |', '|---|---|---|'];
     return [
       `### ${escapeCell(clusterTitle(cluster))}`,
@@ -192,13 +195,27 @@ function whatOf({ subject, property }: Change): string {
   return property === undefined ? subject : `${subject}  ${property.replace(/^spec\.(?:settings\.)?/, '')}`;
 }
 
-function formatValues({ property, before, after, effect }: Change): string {
+function formatValues({ property, before, after, effect, rules }: Change): string {
   if (effect === 'not compared') return '';
+  if (rules !== undefined) return summarizeRules(rules, before === STORED.none, after === STORED.none);
+  if (IMAGE_PATH.test(property ?? '') && (before ?? after) !== undefined) return [before, after].map(formatValue).join(' -> ');
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';
   if (isPlain(before) && isPlain(after)) return formatDifferingFields(before, after);
   const label = (value: unknown): unknown => valueLabel(property ?? '', value);
   return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
+}
+
+/** `1 rule removed, 2 rules added`. The rules themselves are too long for a cell. */
+function summarizeRules(lines: readonly string[], wasOff: boolean, isOff: boolean): string {
+  const [removed = 0, added = 0] = ['-', '+'].map((sign) => lines.filter((one) => one.startsWith(`${sign} rules`)).length);
+  if (wasOff) return `none -> ${counted(added, 'rule')}`;
+  if (isOff) return `${counted(removed, 'rule')} -> none`;
+  return [
+    ...(removed === 0 ? [] : [`${counted(removed, 'rule')} removed`]),
+    ...(added === 0 ? [] : [`${counted(added, 'rule')} added`]),
+    ...(lines.length === removed + added ? [] : ['other options']),
+  ].join(', ');
 }
 
 /** The lines that were added to or removed from a string, such as a Corefile. Undefined for values of one line, or if none was. */
@@ -226,7 +243,7 @@ function entriesThatDiffer(before: unknown, after: unknown): string | undefined 
   const gone = without(from, to);
   const come = without(to, from);
   // Entries are not truncated, because two of them may differ only at the end.
-  const parts = [...gone.map((entry) => `- ${inFull(entry)}`), ...come.map((entry) => `+ ${inFull(entry)}`)];
+  const parts = [...gone.map((entry) => `- ${formatInFull(entry)}`), ...come.map((entry) => `+ ${formatInFull(entry)}`)];
   return parts.length === 0 ? undefined : parts.join(' ');
 }
 
@@ -260,10 +277,11 @@ function fromTo(before: unknown, after: unknown): string {
   return [from, to].map((text) => truncate(isHidden ? `...${text.slice(same - CONTEXT)}` : text)).join(' -> ');
 }
 
-function inFull(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(inFull).join(', ')}]`;
+/** Formats a value on one line, with all its fields. */
+export function formatInFull(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatInFull).join(', ')}]`;
   if (!isPlain(value)) return formatValue(value);
-  const fields = Object.entries(value).map(([key, inner]) => `${key}: ${inFull(inner)}`);
+  const fields = Object.entries(value).map(([key, inner]) => `${key}: ${formatInFull(inner)}`);
   return `{${fields.join(', ')}}`;
 }
 

@@ -10,7 +10,7 @@ import type { Delivery } from './delivery';
  * - `needs a runbook`: applying it all at once would lose the quorum or data.
  * - `held back`: part of such a change. It is written once the runbook is done.
  * - `new machines only`: existing machines keep the value that they were created with.
- * - `needs apply.sh`: the cluster's `apply.sh` delivers it over SSH, to one host at a time.
+ * - `needs apply.sh`: `kvorum apply` delivers it over SSH, to one host at a time, with the cluster's `apply.sh`.
  * - `unknown`: its effect has not been examined. Examine it before you apply the change.
  * - `not compared`: the library version that wrote the lock did not track these fields, so they cannot be compared.
  * - `stops machines`: each machine is stopped for it, and started again.
@@ -68,6 +68,12 @@ export interface Change {
    * @default - there is none
    */
   readonly after?: unknown;
+  /**
+   * The rules and options of an audit policy that differ, one to a line. Old ones start with `-`, and new ones with `+`.
+   *
+   * @default - the change is not about an audit policy, or the lock has only a digest of the old one
+   */
+  readonly rules?: readonly string[];
   /** Its effect on the cluster. */
   readonly effect: ChangeEffect;
   /**

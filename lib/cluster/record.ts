@@ -1,6 +1,7 @@
 import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import type { GeneratedValues } from '../changes/lock/generated-values';
+import { withShownValues } from '../changes/lock/shown-values';
 import { withUnknown } from '../changes/lock/unknown-parts';
 import { LIBRARY_VERSION } from '../core/version';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -86,7 +87,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     ...(services.length === 0 ? {} : { services }),
   };
   return withUnknown(
-    record,
+    withShownValues(record, [...objects.shown, ...descriptions.flatMap(({ _shown = [] }) => _shown)]),
     descriptions.flatMap(({ _unknown = [] }) => _unknown),
   );
 }

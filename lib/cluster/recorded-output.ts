@@ -5,15 +5,20 @@ import type { IConstruct } from 'constructs';
 
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
-import { contentsOf, digestsIn } from '../changes/lock/contents';
+import { contentsOf, digestMark, digestsIn } from '../changes/lock/contents';
 import { formatKey, keyOfObject } from '../changes/lock/object-keys';
+import type { ShownValues } from '../changes/lock/shown-values';
+import { imagesIn, toStoredPolicy } from '../changes/lock/shown-values';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
 import { OutputFile } from '../core/output/output-file';
 import { secretValuesOf } from '../core/output/rendered';
+import { stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import { SecretValue } from '../core/secrets/secret-value';
+import { writtenPolicy } from '../deckhouse/audit/written-policy';
 import { PlatformObject } from '../deckhouse/resources/platform-object';
+import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
 import { ASSUMED_ZONES_FILE } from '../topology/assumed-zones';
@@ -28,20 +33,29 @@ export interface Recorded {
   readonly contents: Record<string, Contents>;
 }
 
-type RecordedObjects = Recorded & Pick<ClusterRecord, 'secretObjects'>;
+type RecordedObjects = Recorded & Pick<ClusterRecord, 'secretObjects'> & { readonly shown: readonly ShownValues[] };
 
 /** At this point, objects contain placeholders instead of secrets. */
 export function recordedObjects(written: readonly WrittenObject[], held: ClusterRecord['held']): RecordedObjects {
   const recorded: Recorded = { objects: {}, contents: {} };
   const secretObjects = new Set<string>();
+  const shown: ShownValues[] = [];
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
   for (const { object, manifest } of written) {
     const key = object === undefined ? keyOfObject(manifest) : recordedKey(object);
     const read = PlatformObject.isPlatformObject(object) ? contentsOf : digestsIn;
     add(recorded, key, manifest, known.has(key) ? undefined : read);
+    if (read === digestsIn) shown.push({ images: imagesIn(manifest), auditPolicies: policyIn(object, manifest) });
     if (isPlain(manifest) && secretValuesOf(manifest) !== undefined) secretObjects.add(key);
   }
-  return { ...recorded, ...(secretObjects.size > 0 && { secretObjects: [...secretObjects].sort() }) };
+  return { ...recorded, shown, ...(secretObjects.size > 0 && { secretObjects: [...secretObjects].sort() }) };
+}
+
+/** Only a policy that the library has written is known to have no secret. */
+function policyIn(object: ApiObject | undefined, manifest: unknown): ShownValues['auditPolicies'] {
+  const text = stringAt(manifest, 'stringData', AUDIT_SECRET.key);
+  const policy = object !== undefined && text !== undefined ? writtenPolicy(object, text) : undefined;
+  return policy && { [digestMark(text)]: toStoredPolicy(policy) };
 }
 
 /** The key of an object in the lock. A patch does not change it. */

@@ -7,6 +7,7 @@ import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { isWithin, recordedContents } from '../changes/lock/contents';
 import { isSame } from '../changes/lock/lock-text';
 import { keysOfBoth, kindOf, splitFieldKey } from '../changes/lock/object-keys';
+import { withShownValues } from '../changes/lock/shown-values';
 import { isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { withKnown } from '../changes/lock/unknown-parts';
 import { entryDigest } from '../changes/rows/machine-configs';
@@ -94,7 +95,7 @@ class PartialRecord {
       machines: this.machines(objects),
       services: after.services,
     }) as ClusterRecord;
-    const known = withKnown(record, ['unsent', 'imported', ...Object.keys(fields)]);
+    const known = withKnown(withShownValues(record, [before, after]), ['unsent', 'imported', ...Object.keys(fields)]);
     return withZones(known, [...taken, ...left.map((row) => ({ ...row, after: row.before }))]);
   }
 

@@ -1,6 +1,7 @@
 import type { ApiObject } from 'cdk8s';
 
 import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
+import type { ShownValues } from '../changes/lock/shown-values';
 import type { UnknownPart } from '../changes/lock/unknown-parts';
 import type { ApiRoute } from '../topology/api-route';
 
@@ -54,6 +55,12 @@ export interface ClusterDescription {
    * @internal
    */
   readonly _network?: ClusterRecord['network'];
+  /**
+   * The values behind the digests of its fields and of its Pod network.
+   *
+   * @internal
+   */
+  readonly _shown?: readonly ShownValues[];
   /**
    * The fields that the lock lists as unknown, and that the program cannot fill in either.
    *

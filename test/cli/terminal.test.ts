@@ -34,11 +34,11 @@ test.each([
 test('a terminal gets equal rows as one, within its width; a log gets a line for each', () => {
   const changes = [machine('master-0'), machine('master-1'), { ...machine('worker-0'), note: '/etc/hosts' }];
   expect(formatRows(changes, NARROW)).toEqual([
-    '~ machine master-0, master-1    apply.sh delivers it, to one host at a time;',
+    '~ machine master-0, master-1    updates hosts over SSH, one at a time;',
     '                                /etc/kvorum/kubeadm.yaml,',
     '                                /etc/kvorum/patches/kubeletconfiguration.yaml,',
     '                                kubelet.service',
-    '~ machine worker-0              apply.sh delivers it, to one host at a time;',
+    '~ machine worker-0              updates hosts over SSH, one at a time;',
     '                                /etc/hosts',
   ]);
   expect(formatRows(changes)).toHaveLength(3);

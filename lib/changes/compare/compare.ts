@@ -39,7 +39,8 @@ function listRows(comparison: Comparison): readonly DraftRow[] {
     ...held,
     ...fields.filter((row) => !isCoveredByHold(row, held)),
   ];
-  const objects = diffObjectContents(comparison, specific);
+  const objects = diffObjectContents(comparison, specific).map((row) =>
+ platforms.reduce((revised, { reviseObjectRow }) => reviseObjectRow?.(revised, comparison) ?? revised, row));
   return sortByUrgency([
     ...specific,
     ...diffWorkers(comparison, [...specific, ...objects]),

@@ -87,7 +87,7 @@ function deliveryOfKind(kind: string, record: ClusterRecord): Row['delivery'] {
 }
 
 function deliveryOfFile(key: string): RowDelivery {
-  if (TOOL_FILE.test(key)) return { delivery: 'none' };
+  if (TOOL_FILE.test(key)) return { delivery: 'none', note: 'only this file changes; it does not affect the cluster' };
   const host = BALANCER_FILE.exec(key)?.[1];
   return { delivery: 'person', ...(host !== undefined && { note: `run its install.sh on ${host}` }) };
 }

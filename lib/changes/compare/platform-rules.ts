@@ -33,6 +33,8 @@ export interface PlatformRules {
   readonly diffObjects?: (records: Records) => readonly DraftRow[];
   /** Drops, annotates or adds rows of changed fields. */
   readonly reviseFields?: (rows: readonly DraftRow[], records: Records) => readonly DraftRow[];
+  /** Annotates the row of an object that is added, removed or edited. */
+  readonly reviseObjectRow?: (row: DraftRow, records: Records) => DraftRow;
   /** Whether a changed file gets no row. `hasOtherRows` is true if anything but files has changed. */
   readonly hidesFile?: (key: string, hasOtherRows: boolean, records: Records) => boolean;
   /** The effect of editing an object. `property` is undefined if the lock cannot tell which one differs. */

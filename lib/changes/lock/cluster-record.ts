@@ -35,6 +35,14 @@ export interface RecordedField {
   readonly obstacle?: string;
 }
 
+/** The container images in a part of an object that is stored as a digest. */
+export interface RecordedImages {
+  /** The images, by their paths in the object: `spec.template.spec.containers.web.image`. */
+  readonly images: Readonly<Record<string, string>>;
+  /** A digest of everything else in that part. */
+  readonly rest: string;
+}
+
 /** How the last change was accepted. */
 export interface Acceptance {
   /**
@@ -170,6 +178,19 @@ export interface ClusterRecord {
    * @default - a plan shows only that an object differs
    */
   readonly contents?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /**
+   * The audit policies, by the digest that `fields` or `contents` has for them: the options first, then the rules. They are
+   * only shown, and never compared.
+   *
+   * @default - a plan shows only that a policy differs
+   */
+  readonly auditPolicies?: Readonly<Record<string, readonly unknown[]>>;
+  /**
+   * The container images behind the digests of `contents` and `network`, by path and digest: `spec.template.spec #1a2b3c4d`.
+   *
+   * @default - a plan shows only that the path differs
+   */
+  readonly images?: Readonly<Record<string, RecordedImages>>;
   /**
    * The objects that are in a secret file because they have a secret in plain text. Any other object of the record moves
    * there only with an acknowledgement.
@@ -321,6 +342,8 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   held: required(map(map(json()))),
   objects: required(map(text(DIGEST))),
   contents: optional(map(map(json()))),
+  auditPolicies: optional(map(list(json()))),
+  images: optional(map(object<RecordedImages>({ images: required(map(text())), rest: required(text()) }))),
   secretObjects: optional(list(text())),
   leaked: optional(list(text())),
   generated: optional(map(list(text()))),

@@ -123,6 +123,7 @@ function isShort(value: unknown): boolean {
   return text.length <= LONGEST && !text.includes('\\n') && !hasPlaceholder(text);
 }
 
-function digestMark(value: unknown): string {
+/** The digest that stands for a value in the contents of an object. */
+export function digestMark(value: unknown): string {
   return `#${digestOf(JSON.stringify(value) ?? '', DIGITS)}`;
 }

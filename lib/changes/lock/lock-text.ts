@@ -13,7 +13,12 @@ export function serializeLock(clusters: Readonly<Record<string, ClusterRecord>>)
 /** The depth at which each entry is written on one line: a host, a field, a digest. */
 const DEEPEST = 4;
 
-function entries(value: unknown, depth: number, deepest: number): string {
+function entries(value: unknown, depth: number, deepest: number, path: readonly string[] = []): string {
+  // An audit policy has a line for each rule.
+  if (Array.isArray(value) && path[2] === 'auditPolicies') {
+    const indent = '  '.repeat(depth);
+    return `[\n${value.map((item) => `${indent}  ${JSON.stringify(sortKeys(item))}`).join(',\n')}\n${indent}]`;
+  }
   if (!isPlain(value)) return JSON.stringify(value);
   const present = Object.keys(value).filter((key) => value[key] !== undefined);
   if (present.length === 0) return '{}';
@@ -23,7 +28,7 @@ function entries(value: unknown, depth: number, deepest: number): string {
   const indent = '  '.repeat(depth + 1);
   // Held values are nested one level deeper, by runbook.
   const lines = keys.map((key) => {
-    const inner = entries(value[key], depth + 1, key === 'held' ? deepest + 1 : deepest);
+    const inner = entries(value[key], depth + 1, key === 'held' ? deepest + 1 : deepest, [...path, key]);
     return `${indent}${JSON.stringify(key)}: ${inner}`;
   });
   return `{\n${lines.join(',\n')}\n${'  '.repeat(depth)}}`;

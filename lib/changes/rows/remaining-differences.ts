@@ -4,7 +4,7 @@ import type { Verdict } from '../compare/field-effects';
 import type { Comparison, Records } from '../compare/platform-rules';
 import { firstResult } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
-import type { Contents } from '../lock/contents';
+import type { ChangedValue, Contents } from '../lock/contents';
 import {
   diffContents,
   isDigest,
@@ -14,6 +14,7 @@ import {
   recordedContents,
 } from '../lock/contents';
 import { keysOfBoth, kindOf, nameOf } from '../lock/object-keys';
+import { imagesKey } from '../lock/shown-values';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { DraftRow } from '../target';
 import { presence, startObjectRow } from '../target';
@@ -102,10 +103,19 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
     ...Object.fromEntries(keysOfBoth(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
     ...contents,
   });
-  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameOrItsDigest)).map(
+  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameOrItsDigest)).flatMap(
     (changed) =>
-      isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
+      isDigest(changed.before) || isDigest(changed.after) ? diffDigests(changed, { before, after }) : withoutAbsent(changed),
   );
+}
+
+/** Of the values behind a digest, only container images can be shown. */
+function diffDigests({ property, ...digests }: ChangedValue, { before, after }: Records): readonly ChangedProperty[] {
+  const from = before.images?.[imagesKey(property, digests.before)];
+  const to = after.images?.[imagesKey(property, digests.after)];
+  if (from === undefined || to === undefined) return [{ property }];
+  const images = diffContents(from.images, to.images).map((changed) => withoutAbsent(changed));
+  return images.length > 0 && from.rest === to.rest ? images : [{ property }, ...images];
 }
 
 /** A row about a field of a list entry, such as `taints[0].effect`, does not cover the rest of the list. */

@@ -1,6 +1,7 @@
 import type { ApiObject } from 'cdk8s';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { withShownValues } from '../../changes/lock/shown-values';
 import { LIBRARY_VERSION } from '../../core/version';
 import { releaseOfPolicySecret } from '../../deckhouse/audit/written-policy';
 import { describeObjects } from '../../deckhouse/changes/describe-cluster';
@@ -29,8 +30,8 @@ export function recordOfGroup(group: ConstructGroup, deployed: ClusterRecord | u
   );
   const release = releases.at(0) ?? { version: deployed!.version! };
   const { kubernetes, tracked, fields = {}, held = {} } = describeObjects(constructs, release);
-  const { contents, ...objects } = recordedObjects(written, held);
-  return {
+  const { contents, shown, ...objects } = recordedObjects(written, held);
+  const record: ClusterRecord = {
     library: LIBRARY_VERSION,
     tracked,
     platform: 'Deckhouse',
@@ -44,4 +45,5 @@ export function recordOfGroup(group: ConstructGroup, deployed: ClusterRecord | u
     ...objects,
     contents: withoutFields(contents, fields),
   };
+  return withShownValues(record, shown);
 }

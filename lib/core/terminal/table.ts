@@ -6,6 +6,8 @@ export interface TableRow {
   readonly cells: readonly string[];
   /** The color of the first cell. */
   readonly color?: Color | undefined;
+  /** Lines to show below the row, outside its columns. */
+  readonly below?: readonly string[] | undefined;
 }
 
 const GAP = '  ';
@@ -32,15 +34,20 @@ export function formatTable(rows: readonly TableRow[], style: TerminalStyle): re
       .split(' ')
       .some((word) => word.length > room),
   );
+  const linesBelow = ({ below = [] }: TableRow): readonly string[] =>
+    below.flatMap((text) =>
+      wrapWords(text, width - INDENT.length - GAP.length).map((line, i) => INDENT + (i === 0 ? '' : GAP) + line),
+    );
   if (hasWiderWord || room < Math.min(MIN_WRAPPED_WIDTH, widths.at(-1) ?? 0)) {
-    return rows.flatMap((row) => stackCells(row, width, style));
+    return rows.flatMap((row) => [...stackCells(row, width, style), ...linesBelow(row)]);
   }
-  return rows.flatMap(({ cells, color }) => {
+  return rows.flatMap((row) => {
+    const { cells, color } = row;
     const padded = cells
       .slice(0, -1)
       .map((text, i) => paint(text, i === 0 ? color : undefined, style) + ' '.repeat(widths[i]! - text.length));
     const [first, ...others] = wrapWords(cells.at(-1)!, room);
-    return [[...padded, first].join(GAP).trimEnd(), ...others.map((line) => ' '.repeat(offset) + line)];
+    return [[...padded, first].join(GAP).trimEnd(), ...others.map((line) => ' '.repeat(offset) + line), ...linesBelow(row)];
   });
 }
 

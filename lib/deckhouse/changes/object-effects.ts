@@ -9,6 +9,9 @@ export interface ObjectEffect extends Verdict {
   readonly source: string;
 }
 
+/** The key of the Secret with the audit policy. */
+export const AUDIT_OBJECT = 'Secret/kube-system/audit-policy';
+
 /**
  * Effects by kind or by object. They are not in the field schemas for two reasons: the lock would have to store scripts
  * and certificates in full, and the effects also apply to hand-written objects.
@@ -24,7 +27,7 @@ export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
     note: 'only the scheduler',
     source: "the platform's templates of the control plane",
   },
-  'Secret/kube-system/audit-policy': {
+  [AUDIT_OBJECT]: {
     effect: 'restarts the control plane',
     note: 'only the API server, if auditPolicyEnabled is set',
     source: "the platform's templates of the control plane",

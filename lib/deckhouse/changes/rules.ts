@@ -3,6 +3,7 @@ import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { isWithin } from '../../changes/lock/contents';
 import { MISSING_MODULE_DEPENDENCY } from '../modules/missing-dependency';
 import { PROTECTED_KINDS } from '../resources/prune-protection';
+import { reviseAuditRow } from './audit-row';
 import { delivery } from './delivery';
 import { DECKHOUSE_EFFECTS } from './extra-field-effects';
 import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
@@ -37,6 +38,7 @@ export const DECKHOUSE_RULES = {
   editEffect: (key, property, { after }) =>
     after.platform === 'Deckhouse' && !isWithin(property ?? '', 'metadata') ? objectVerdict(key, false) : undefined,
   presenceEffect,
+  reviseObjectRow: reviseAuditRow,
   delivery,
   compareNodes: compareNodeNetwork,
   addOns: {

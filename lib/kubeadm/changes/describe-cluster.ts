@@ -1,5 +1,6 @@
 import type { AuditPolicy } from '../../audit/policy';
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import { toStoredPolicy } from '../../changes/lock/shown-values';
 import { STORED } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
 import { guardedPaths, listGuardedFields } from '../../core/schema/guarded-fields';
@@ -8,7 +9,7 @@ import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../props/cluster-plan';
 import { usesInstaller } from '../props/installed-hosts';
 import { KUBEADM_PROPS } from '../props/kubeadm-props';
-import { recordedNetwork } from '../props/network/recorded-network';
+import { networkImages, recordedNetwork } from '../props/network/recorded-network';
 import { fileContentFields, unknownFileContents } from './changed-files';
 import { INSTALLER_FIELD } from './machine-config-effects';
 import { nodeFields } from './node-settings';
@@ -61,6 +62,7 @@ export function describeCluster(plan: ClusterPlan, deployed: ClusterRecord | und
     tracked: { kubeadm: [...(ofSchema.tracked?.kubeadm ?? []), 'endpointNames'] },
     fields: Object.fromEntries(Object.entries(fields).filter(([key]) => !unread.some((one) => one === key))),
     _network: recordedNetwork(network),
+    _shown: [...(ofSchema._shown ?? []), ...networkImages(network)],
     _unknown: [...unknownFileContents(plan, deployed), ...unread],
     _defaulted: deployed === undefined ? plan.choices.defaulted.map((name) => `kubeadm ${name}`) : [],
   };
@@ -118,6 +120,7 @@ export function describeBySchema(
   return {
     version: given.kubernetesVersion,
     tracked: { kubeadm: [...paths, 'endpoint', 'audit', 'etcd'] },
+    _shown: input.audit && [{ auditPolicies: { [recordedAudit(input.audit)]: toStoredPolicy(input.audit.spec) } }],
     fields: Object.fromEntries([
       ...fields.map(({ property, value, change }): [string, RecordedField] => [
         `kubeadm ${property}`,

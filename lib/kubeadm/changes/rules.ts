@@ -8,6 +8,7 @@ import type { DraftRow } from '../../changes/target';
 import { startHostRow } from '../../changes/target';
 import { digestOf } from '../../core/digest';
 import { withoutAbsent } from '../../core/schema/fields-at';
+import { reviseAuditRow } from './audit-row';
 import { mayBeNewDefault, reviseDefaultRows } from './default-rows';
 import { machineConfigEffect } from './machine-config-effects';
 import { reviseManualRows } from './manual-settings';
@@ -56,7 +57,7 @@ export const KUBEADM_RULES = {
         records,
       ),
       records,
-    ),
+    ).map((row) => reviseAuditRow(row, records)),
   presenceEffect: (key, records) =>
     kindOf(key) === MACHINE && Object.hasOwn(records.after.objects, key)
       ? machineConfigEffect(records, nameOf(key), [])

@@ -9,6 +9,7 @@ import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
 import type { Progress } from '../system/progress';
 import { declaredPart, isLarge, predictAppliedObject } from './applied-object';
+import { reviseAuditDrift } from './audit-drift';
 import { driftedFields } from './drifted-fields';
 import { fieldsEditedByHand, serverSideManager } from './field-owners';
 import type { LiveObject } from './live-objects';
@@ -93,7 +94,8 @@ export function findDifferences(
     else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
     else {
       const applied = withLiveValues(tried ?? predictAppliedObject(live, manifest), live, generated[key]);
-      changes.push(...driftedFields(key, manifest, live, applied));
+      const rows = driftedFields(key, manifest, live, applied);
+      changes.push(...rows.map((row) => reviseAuditDrift(row, { live, applied }, manifests)));
       addedByHand.push(...findAddedFields(key, manifest, live, applied));
       if (hasSecrets(manifest)) withSecrets.push(start.subject);
     }

@@ -35,7 +35,7 @@ it('a kubelet setting is a row for apply.sh', () => {
     2,
     [
       expect.stringMatching(
-        /machine w1 +apply.sh delivers it, to one host at a time; restarts kubelet; \/etc\/kvorum\/patches\/kubelet/,
+        /machine w1 +updates hosts over SSH, one at a time; restarts kubelet; \/etc\/kvorum\/patches\/kubelet/,
       ),
     ],
   ]);
