@@ -198,7 +198,8 @@ function whatOf({ subject, property }: Change): string {
 function formatValues({ property, before, after, effect, rules }: Change): string {
   if (effect === 'not compared') return '';
   if (rules !== undefined) return summarizeRules(rules, before === STORED.none, after === STORED.none);
-  if (IMAGE_PATH.test(property ?? '') && (before ?? after) !== undefined) return [before, after].map(formatValue).join(' -> ');
+  if (IMAGE_PATH.test(property ?? '') && (before ?? after) !== undefined)
+    return [before, after].map(formatValue).join(' -> ');
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';
   if (isPlain(before) && isPlain(after)) return formatDifferingFields(before, after);
@@ -208,7 +209,9 @@ function formatValues({ property, before, after, effect, rules }: Change): strin
 
 /** `1 rule removed, 2 rules added`. The rules themselves are too long for a cell. */
 function summarizeRules(lines: readonly string[], wasOff: boolean, isOff: boolean): string {
-  const [removed = 0, added = 0] = ['-', '+'].map((sign) => lines.filter((one) => one.startsWith(`${sign} rules`)).length);
+  const [removed = 0, added = 0] = ['-', '+'].map(
+    (sign) => lines.filter((one) => one.startsWith(`${sign} rules`)).length,
+  );
   if (wasOff) return `none -> ${counted(added, 'rule')}`;
   if (isOff) return `${counted(removed, 'rule')} -> none`;
   return [
@@ -243,7 +246,10 @@ function entriesThatDiffer(before: unknown, after: unknown): string | undefined 
   const gone = without(from, to);
   const come = without(to, from);
   // Entries are not truncated, because two of them may differ only at the end.
-  const parts = [...gone.map((entry) => `- ${formatInFull(entry)}`), ...come.map((entry) => `+ ${formatInFull(entry)}`)];
+  const parts = [
+    ...gone.map((entry) => `- ${formatInFull(entry)}`),
+    ...come.map((entry) => `+ ${formatInFull(entry)}`),
+  ];
   return parts.length === 0 ? undefined : parts.join(' ');
 }
 

@@ -27,7 +27,9 @@ const release = DeckhouseRelease.V1_76;
 
 /** Makes a lock like those of releases that stored only digests. */
 function dropShownValues(lock: string): void {
-  edit(lock, (text) => JSON.stringify(JSON.parse(text, (key, value) => (/^(auditPolicies|images)$/.test(key) ? undefined : value))));
+  edit(lock, (text) =>
+    JSON.stringify(JSON.parse(text, (key, value) => (/^(auditPolicies|images)$/.test(key) ? undefined : value))),
+  );
 }
 
 describe('the row of an audit policy', () => {
@@ -53,7 +55,9 @@ describe('the row of an audit policy', () => {
 
     test('shows the changed rules, and no others', () => {
       const { text } = changed(program(policy('bob')), adopt(policy('alice')));
-      expect(text).toMatch(/1 rule removed, 1 rule added.*\n +- rules\[1\]: {level: None, users: \[alice\]}\n +\+ rules\[1\]: {level: None, users: \[bob\]}\n/);
+      expect(text).toMatch(
+        /1 rule removed, 1 rule added.*\n +- rules\[1\]: {level: None, users: \[alice\]}\n +\+ rules\[1\]: {level: None, users: \[bob\]}\n/,
+      );
       expect(text).not.toMatch(/watch|if auditPolicyEnabled/);
     });
 
@@ -69,7 +73,9 @@ describe('the row of an audit policy', () => {
       const expected = changed(program(policy('bob')), lock).text;
       dropShownValues(lock);
       expect(expected).toContain('- rules[0]');
-      expect(changed(program(policy('bob')), lock).text.replace(/kvorum-\w+/g, '')).toBe(expected.replace(/kvorum-\w+/g, ''));
+      expect(changed(program(policy('bob')), lock).text.replace(/kvorum-\w+/g, '')).toBe(
+        expected.replace(/kvorum-\w+/g, ''),
+      );
     });
   });
 
@@ -110,7 +116,11 @@ describe('the row of an audit policy', () => {
   });
 
   test('shows a moved rule once, and changed options', () => {
-    const change = withChangedRules(row, [{}, ...[...'abc'].map(rule)], [{ omitStages: ['Panic'] }, ...[...'cab'].map(rule)]);
+    const change = withChangedRules(
+      row,
+      [{}, ...[...'abc'].map(rule)],
+      [{ omitStages: ['Panic'] }, ...[...'cab'].map(rule)],
+    );
     expect(formatRows([change])).toEqual([
       expect.stringContaining('1 rule removed, 1 rule added, other options'),
       '    - rules[2]: {level: None, users: [c]}',
@@ -147,12 +157,16 @@ describe('the row of an image', () => {
     (kind: string, image: unknown, more: object = {}): Program =>
     (app) => {
       onHosts()(app);
-      const pod = { initContainers: [{ name: 'prepare', image: 'busybox:1' }], containers: [{ name: 'web', image, ...more }] };
+      const pod = {
+        initContainers: [{ name: 'prepare', image: 'busybox:1' }],
+        containers: [{ name: 'web', image, ...more }],
+      };
       const metadata = { name: 'web', namespace: 'shop' };
       const cluster = app.node.findChild('prod') as MultiMasterCluster;
       new ApiObject(cluster, 'web', { apiVersion: 'v1', kind, metadata, spec: WORKLOADS[kind]!(pod) });
     };
-  const rowsIn = (text: string): readonly string[] => text.match(/^ +~ .*/gm)?.map((line) => line.trim().replace(/ +/g, ' ')) ?? [];
+  const rowsIn = (text: string): readonly string[] =>
+    text.match(/^ +~ .*/gm)?.map((line) => line.trim().replace(/ +/g, ' ')) ?? [];
 
   test.each([
     ['Pod', ''],
@@ -167,7 +181,10 @@ describe('the row of an image', () => {
     const lock = adopted(program('Deployment', 'web:1', { args: ['--old'] }), folder());
     const other = '~ Deployment shop/web template.spec';
     expect(rowsIn(changed(program('Deployment', 'web:1', { args: ['--new'] }), lock).text)).toEqual([other]);
-    expect(rowsIn(changed(program('Deployment', 'web:2'), lock).text)).toEqual([other, `${other}.containers.web.image web:1 -> web:2`]);
+    expect(rowsIn(changed(program('Deployment', 'web:2'), lock).text)).toEqual([
+      other,
+      `${other}.containers.web.image web:1 -> web:2`,
+    ]);
     expect(readFileSync(lock, 'utf8')).not.toContain('--old');
   });
 
@@ -185,9 +202,19 @@ describe('the row of an image', () => {
 
   test('keeps its old value while other rows are recorded', () => {
     const lock = adopted(program('Deployment', 'web:1'), folder());
-    const { app } = changed((one) => (program('Deployment', 'web:2')(one), (one.node.findChild('prod') as MultiMasterCluster).deckhouse.addNodeGroup('more')), lock);
+    const { app } = changed(
+      (one) => (
+        program('Deployment', 'web:2')(one),
+        (one.node.findChild('prod') as MultiMasterCluster).deckhouse.addNodeGroup('more')
+      ),
+      lock,
+    );
     const wanted = Lock.parse(outputOf(app, 'prod/shape.json')).cluster('prod')!;
-    const { record, taken } = takeChanges(Lock.read(lock)!.cluster('prod')!, wanted, ({ subject }) => !subject.includes('web'));
+    const { record, taken } = takeChanges(
+      Lock.read(lock)!.cluster('prod')!,
+      wanted,
+      ({ subject }) => !subject.includes('web'),
+    );
     expect(taken).not.toEqual([]);
     expect(compareClusters(record, wanted)).toMatchObject([{ before: 'web:1', after: 'web:2' }]);
     expect(JSON.stringify(record.images)).not.toContain('web:2');
@@ -196,8 +223,15 @@ describe('the row of an image', () => {
   test('of the Pod network has them too', () => {
     const network = (image: string): Program => {
       const spec = { template: { spec: { containers: [{ name: 'agent', image }] } } };
-      const manifest = { apiVersion: 'apps/v1', kind: 'DaemonSet', metadata: { name: 'net', namespace: 'kube-system' }, spec };
-      return ofKubeadm(3, { network: ClusterNetwork.manifest(JSON.stringify(manifest), { podSubnet: '10.244.0.0/16' }) });
+      const manifest = {
+        apiVersion: 'apps/v1',
+        kind: 'DaemonSet',
+        metadata: { name: 'net', namespace: 'kube-system' },
+        spec,
+      };
+      return ofKubeadm(3, {
+        network: ClusterNetwork.manifest(JSON.stringify(manifest), { podSubnet: '10.244.0.0/16' }),
+      });
     };
     expect(changed(network('net:2'), adopted(network('net:1'), folder())).text).toMatch(/agent\.image +net:1 -> net:2/);
   });

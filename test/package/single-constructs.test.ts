@@ -1,6 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { load } from 'js-yaml';
+
 import { freshFolder } from '../support/folders';
 import type { Outcome } from './built';
 import { checkout, run } from './built';
@@ -80,11 +82,37 @@ test('the program cannot bypass its lock by running in another folder', () => {
   expect(run(process.execPath, ['../main.js'], at('other')).stderr).toContain('KV8520');
 });
 
-test('diff asks which of two clusters is meant', () => {
+test('diff compares the constructs of one cluster, with the effects of a plan', () => {
   program(`const app = nodes(nodes(new ClusterApp(), 1, 'dev'), 3, 'prod');
     Findings.of(app).acknowledge('KV1504', 'two clusters');
     app.synth();`);
-  expect(kvorum('diff').stderr).toContain('name one of constructs-dev, constructs-prod');
+  expect(synth().status).toBe(0);
+  const live = load(readFileSync(at('dist/prod.k8s.yaml'), 'utf8'));
+  writeFileSync(at('live.json'), JSON.stringify(live));
+  mkdirSync(at('bin'));
+  const kubectl = `case "$*" in 'get '*' -- NodeGroup.v1.deckhouse.io worker') cat live.json ;; *) echo "unexpected: $*" >&2; exit 9 ;; esac`;
+  writeFileSync(at('bin/kubectl'), `#!/bin/sh\n${kubectl}\n`, { mode: 0o755 });
+  const diff = (...names: readonly string[]): Outcome =>
+    run(process.execPath, [join(checkout, 'build/cli/main.js'), 'diff', ...names], folder(), {
+      PATH: `${at('bin')}:${process.env.PATH}`,
+    });
+  expect(diff().stderr).toContain('name one of constructs-dev, constructs-prod');
+  expect(diff('constructs-prod')).toMatchObject({
+    stderr: '',
+    status: 0,
+    stdout: expect.stringContaining('1 of 1 compared'),
+  });
+  expect(diff('constructs-dev')).toMatchObject({ status: 2, stdout: expect.stringMatching(/count +3 -> 1 .*wipes/) });
+});
+
+test('a change that the cluster rejects is recorded only with a reason', () => {
+  withCount(3);
+  adopt();
+  const selector = "count, labelSelector: { matchLabels: { pool: 'a' } } })";
+  writeFileSync(at('main.js'), readFileSync(at('main.js'), 'utf8').replace('count })', selector));
+  expect(synth().stderr).toContain('KV8511');
+  expect([kvorum('plan').status, kvorum('accept').status]).toEqual([1, 1]);
+  expect([kvorum('accept', '--by-hand', 'the group was recreated').status, synth().status]).toEqual([0, 0]);
 });
 
 describe('with several apps', () => {

@@ -40,7 +40,8 @@ function listRows(comparison: Comparison): readonly DraftRow[] {
     ...fields.filter((row) => !isCoveredByHold(row, held)),
   ];
   const objects = diffObjectContents(comparison, specific).map((row) =>
- platforms.reduce((revised, { reviseObjectRow }) => reviseObjectRow?.(revised, comparison) ?? revised, row));
+    platforms.reduce((revised, { reviseObjectRow }) => reviseObjectRow?.(revised, comparison) ?? revised, row),
+  );
   return sortByUrgency([
     ...specific,
     ...diffWorkers(comparison, [...specific, ...objects]),

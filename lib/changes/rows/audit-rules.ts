@@ -33,7 +33,11 @@ function toLines([options = {}, ...rules]: readonly unknown[]): readonly Line[] 
   const toLine = (label: string, value: unknown): Line => {
     const sorted = sortKeys(value);
     const { level, ...others } = isPlain(sorted) ? sorted : {};
-    return { label, text: formatInFull(level === undefined ? sorted : { level, ...others }), key: JSON.stringify(sorted) };
+    return {
+      label,
+      text: formatInFull(level === undefined ? sorted : { level, ...others }),
+      key: JSON.stringify(sorted),
+    };
   };
   const hasOptions = isPlain(options) && Object.keys(options).length > 0;
   return [...(hasOptions ? [toLine('options', options)] : []), ...rules.map((rule, i) => toLine(`rules[${i}]`, rule))];

@@ -105,7 +105,9 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
   });
   return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameOrItsDigest)).flatMap(
     (changed) =>
-      isDigest(changed.before) || isDigest(changed.after) ? diffDigests(changed, { before, after }) : withoutAbsent(changed),
+      isDigest(changed.before) || isDigest(changed.after)
+        ? diffDigests(changed, { before, after })
+        : withoutAbsent(changed),
   );
 }
 

@@ -47,7 +47,11 @@ export function formatTable(rows: readonly TableRow[], style: TerminalStyle): re
       .slice(0, -1)
       .map((text, i) => paint(text, i === 0 ? color : undefined, style) + ' '.repeat(widths[i]! - text.length));
     const [first, ...others] = wrapWords(cells.at(-1)!, room);
-    return [[...padded, first].join(GAP).trimEnd(), ...others.map((line) => ' '.repeat(offset) + line), ...linesBelow(row)];
+    return [
+      [...padded, first].join(GAP).trimEnd(),
+      ...others.map((line) => ' '.repeat(offset) + line),
+      ...linesBelow(row),
+    ];
   });
 }
 

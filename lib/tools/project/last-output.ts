@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { readLock } from '../../changes/lock/lock';
+import { isOfConstructs } from '../../changes/lock/record-parts';
 import { contradicts, describeOwner, ownerOf, readOwner } from '../../changes/owner';
 import { lockFiles } from '../../core/project-folders';
 import { formatAge } from '../system/age';
@@ -62,7 +63,8 @@ export function checkWithoutProgram(output: SynthesizedCluster): UsableOutput {
 /** Says that a lock in the working folder has only clusters without output, which the operator may mean instead. */
 export function describeOtherLock(outputs: readonly SynthesizedCluster[]): string | undefined {
   for (const file of lockFiles()) {
-    const names = readLock(file)?.clusters ?? [];
+    const lock = readLock(file);
+    const names = lock?.clusters.filter((name) => !isOfConstructs(lock.cluster(name)!)) ?? [];
     if (names.length === 0 || outputs.some((output) => readEntry(file, output) !== undefined)) continue;
     return `the output is for ${outputs.map(({ name }) => name).join(', ')}, but ${file} has ${names.join(', ')}. Name the cluster that you mean`;
   }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ApiObject, App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { ClusterApp, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
-import { Deckhouse, ModuleConfig } from 'kvorum/deckhouse';
+import { Deckhouse, MasterNodeGroup, ModuleConfig } from 'kvorum/deckhouse';
 
 import { APP } from '../../../lib/app/codes';
 import { describeChange } from '../../../lib/changes/change-report';
@@ -69,6 +69,19 @@ test('a construct moves to another chart without a row, and stays guarded', () =
   adopt(inChart(3));
   expect(plan(inChart(3, 'platform'))).toEqual({ constructs: [] });
   expect(errorsOf(inChart(2, 'platform'), lock())).toEqual(['KV8518']);
+});
+
+test('more masters stop the synth, but more workers do not', () => {
+  const program =
+    (masters: number, count: number): Program =>
+    (app) => {
+      const chart = new Chart(app, 'nodes');
+      workers(chart, count);
+      new MasterNodeGroup(chart, 'master', { release, count: masters - 1 });
+    };
+  adopt(program(3, 3));
+  expect(errorsOf(program(5, 3), lock())).toEqual(['KV8518']);
+  expect(errorsOf(program(3, 5), lock())).toEqual([]);
 });
 
 test('removing the last construct is a row, and accepting it removes the entry', () => {
