@@ -16,7 +16,7 @@ const QUICK_START = `
 
 let repo: EmptyRepo;
 beforeAll(() => {
-  repo = new EmptyRepo(['cdk8s', 'constructs', 'ignore', 'ipaddr.js', '@peculiar']);
+  repo = new EmptyRepo(['cdk8s', 'constructs', 'ignore', 'ipaddr.js', '@peculiar', 'json-schema-to-typescript']);
   writeFileSync(join(repo.folder, 'main.js'), QUICK_START);
 });
 afterAll(() => repo.remove());
@@ -40,12 +40,23 @@ test('the library and the command together have one copy of each class', () => {
 test('the quick start runs no machine code, and loads no package that it does not need', () => {
   const report = `console.log(JSON.stringify({
     codes: require('./node_modules/kvorum/build/bundle/kvorum.js').load['core/index']().findingTypes().map(({ code }) => code),
-    files: Object.keys(require.cache).filter((file) => /node_modules.(ignore|@peculiar)/.test(file)),
+    files: Object.keys(require.cache).filter((file) => /node_modules.(ignore|@peculiar|json-schema)/.test(file)),
   }));`;
   const { codes, files } = JSON.parse(repo.node('-e', `${QUICK_START}${report}`).stdout) as Record<string, string[]>;
   expect(files).toEqual([]);
   expect(codes).toContain('KV3101');
   expect(codes!.filter((code) => code.startsWith('KV5'))).toEqual([]);
+});
+
+test.each([
+  ['import-modules', true],
+  ['check', false],
+  ['plan', false],
+])('kvorum %s loads the type generator: %s', (command, isLoaded) => {
+  const report = "process.on('exit', () => console.log(Object.keys(require.cache).join()));";
+  writeFileSync(join(repo.folder, 'report.cjs'), report);
+  const { stdout } = repo.node('--require', './report.cjs', 'node_modules/kvorum/build/cli/main.js', command, 'none');
+  expect([stdout.includes('bundle/kvorum.js'), stdout.includes('json-schema-to-typescript')]).toEqual([true, isLoaded]);
 });
 
 test('a program that imports a subpath knows the codes of all modules', () => {

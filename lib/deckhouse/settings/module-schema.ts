@@ -4,40 +4,97 @@ import { instance } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 
-/**
- * The part of JSON Schema in which `kvorum import-modules` describes a module's settings. A keyword that is left out
- * allows any value.
- */
+/** The part of JSON Schema in which `kvorum import-modules` describes a module's settings. */
 export interface ModuleSchema {
-  /** The type of the value. A `SecretValue` counts as a string. */
+  /**
+   * The type of the value. A `SecretValue` counts as a string.
+   *
+   * @default - any type
+   */
   readonly type?: 'string' | 'number' | 'integer' | 'boolean' | 'array' | 'object';
-  /** The allowed values. */
+  /**
+   * The allowed values.
+   *
+   * @default - any value
+   */
   readonly enum?: readonly (string | number)[];
-  /** Schemas of which the value must match one. */
+  /**
+   * Schemas of which the value must match one.
+   *
+   * @default - none
+   */
   readonly anyOf?: readonly ModuleSchema[];
-  /** Whether a field may be null, which is then written. */
+  /**
+   * Whether a field may be null, which is then written.
+   *
+   * @default false
+   */
   readonly nullable?: boolean;
-  /** The fields of an object. It has no others, unless `additionalProperties` is set. */
+  /**
+   * The fields of an object.
+   *
+   * @default - any fields
+   */
   readonly properties?: Readonly<Record<string, ModuleSchema>>;
-  /** The names of the fields that must be set. */
+  /**
+   * The names of the fields that must be set.
+   *
+   * @default - none
+   */
   readonly required?: readonly string[];
-  /** The schema of an object's other fields. */
+  /**
+   * The schema of an object's other fields.
+   *
+   * @default - none are allowed if `properties` is set
+   */
   readonly additionalProperties?: ModuleSchema;
-  /** The schema of a list's items. */
+  /**
+   * The schema of a list's items.
+   *
+   * @default - any items
+   */
   readonly items?: ModuleSchema;
-  /** The least number of items. */
+  /**
+   * The least number of items.
+   *
+   * @default 0
+   */
   readonly minItems?: number;
-  /** The greatest number of items. */
+  /**
+   * The greatest number of items.
+   *
+   * @default - no limit
+   */
   readonly maxItems?: number;
-  /** The lowest number. */
+  /**
+   * The lowest number.
+   *
+   * @default - no limit
+   */
   readonly minimum?: number;
-  /** The highest number. */
+  /**
+   * The highest number.
+   *
+   * @default - no limit
+   */
   readonly maximum?: number;
-  /** A regular expression that a string must match. It is ignored if it has syntax that only Go knows. */
+  /**
+   * A regular expression that a string must match. It is ignored if it has syntax that only Go knows.
+   *
+   * @default - any string
+   */
   readonly pattern?: string;
-  /** The least number of characters. */
+  /**
+   * The least number of characters.
+   *
+   * @default 0
+   */
   readonly minLength?: number;
-  /** The greatest number of characters. */
+  /**
+   * The greatest number of characters.
+   *
+   * @default - no limit
+   */
   readonly maxLength?: number;
 }
 
