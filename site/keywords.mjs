@@ -24,6 +24,8 @@ export const KEYWORDS = {
     'preview dry review pending dangerous destructive recreate blocked outdated stale · предпросмотр посмотреть изменится опасное пересоздать заблокировано устарел',
   'how-to/apply':
     'deploy rollout retry resume stuck hangs halfway locked concurrent prompt verbose debug · раскатка выкатить накатить деплой завис повторить параллельно отладка',
+  'how-to/extend':
+    'wrap custom jest assert guardrail compliance escape hatch override jsonpatch · обёртка обернуть расширить юнит переопределить правило',
   'how-to/team': 'unattended noninteractive colleague stale · коллега без терминала',
   'how-to/ssh': 'bastion private · джамп белых серых',
   'how-to/access':

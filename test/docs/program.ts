@@ -54,6 +54,9 @@ function testingApp(props: kvorum.ClusterAppProps = {}): kvorum.ClusterApp {
 }
 testingApp.forTesting = testingApp;
 
+/** Runs a page's tests at once, so that one that fails makes its program fail. */
+const TEST_RUNNER = { test: (_title: string, body: () => void): void => body() };
+
 /** Runs a program of a page, and returns its exports. */
 export function load(source: string, library: object = kvorum): object {
   const options = {
@@ -62,7 +65,7 @@ export function load(source: string, library: object = kvorum): object {
   } as const;
   const { code } = transformSync(source, options);
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- only the program knows what it imports
-  const modules = (name: string): unknown => (name === 'kvorum' ? library : require(name));
+  const modules = (name: string): unknown => ({ kvorum: library, 'node:test': TEST_RUNNER })[name] ?? require(name);
   const exported = {};
   new Function('require', 'exports', code)(modules, exported);
   return exported;

@@ -13,7 +13,7 @@ function runExample(name: string) {
 // That an example which is there does run is seen in test/package/determinism.test.ts.
 describe('scripts/run-example.mjs', () => {
   const examples = readdirSync(join(root, 'examples'))
-    .filter((name) => name !== 'platform-repo')
+    .filter((name) => name !== 'company-platform')
     .sort();
   const list = `Examples that run here: ${examples.join(', ')}.\n`;
 
@@ -22,9 +22,9 @@ describe('scripts/run-example.mjs', () => {
   });
 
   it('points to the instructions for the example that is a separate package', () => {
-    expect(runExample('platform-repo')).toEqual({
+    expect(runExample('company-platform')).toEqual({
       status: 2,
-      stderr: `run-example: platform-repo is a package of its own: examples/platform-repo/README.md says how it is run.\n${list}`,
+      stderr: `run-example: company-platform is a package of its own: examples/company-platform/README.md says how it is run.\n${list}`,
     });
   });
 });

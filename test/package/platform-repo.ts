@@ -5,15 +5,15 @@ import type { Outcome } from './built';
 import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
-/** The example `platform-repo`, as it is in the checkout. */
-export const PLATFORM_REPO = join(checkout, 'examples/platform-repo');
+/** A plain cdk8s app with single constructs, and with the compiler options of cdk8s-cli's own template. */
+export const PLATFORM_REPO = join(checkout, 'test/package/programs/platform-repo');
 
 const PACKAGES = ['cdk8s', 'cdk8s-plus-28', 'constructs', 'ignore', 'ipaddr.js', '@types/node', 'undici-types'];
 
 /** The subpaths that load cdktf, an optional peer. */
 const WITH_CDKTF = ['./yandex'];
 
-/** The example in a folder of its own, with the packed package in its node_modules as a user gets it. */
+/** That app in a folder of its own, with the packed package in its node_modules as a user gets it. */
 export class PlatformRepo extends EmptyRepo {
   private hasCdktf = false;
 
@@ -50,7 +50,7 @@ export class PlatformRepo extends EmptyRepo {
     writeFileSync(join(this.folder, file), `${lines.join('\n')}\n`);
   }
 
-  /** The example's program, written for a release. */
+  /** The program, written for a release. */
   public synth(release: string): Outcome {
     return run(process.execPath, ['main.js'], this.folder, { DECKHOUSE_RELEASE: release });
   }
