@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
@@ -117,6 +117,13 @@ describe.each(['github', 'gitlab'] as const)('the comment job of %s', (ci) => {
     api.add('<!-- kvorum plan -->\nfirst plan', true);
     expect(await comment(plan)).toMatchObject({ code: 0 });
     expect(own()).toEqual([expect.stringMatching(/^<!--.*\nThere is no plan of 1{40}, because .* has failed\.$/)]);
+  });
+
+  it('does not follow a link in place of the plan', async () => {
+    writeFileSync(join(folder(), 'other'), 'private');
+    symlinkSync('other', join(folder(), 'plan.md'));
+    await comment(undefined);
+    expect(own()).toEqual([expect.stringMatching(/has failed\.$/)]);
   });
 
   it('leaves the plan of a newer commit', async () => {

@@ -24,7 +24,7 @@ const update = (id, body) => call('PUT', \`\${comments}/\${id}\`, body);`,
 /** The lines of a shell command that creates or updates the comment. */
 export function renderCommentScript(ci: keyof typeof SERVICES): readonly string[] {
   return `node --input-type=module <<'END'
-import { existsSync, readFileSync } from 'node:fs';
+import { lstatSync, readFileSync } from 'node:fs';
 const { env } = process;
 function skip(reason) {
   console.log(\`No comment: \${reason}.\`);
@@ -41,8 +41,9 @@ if (!env.KVORUM_COMMENT_TOKEN) skip('KVORUM_COMMENT_TOKEN is not set');
 ${SERVICES[ci]}
 if (head !== commit) skip('the request has a newer commit');
 
+// A link could publish another file of this job.
+const text = lstatSync('${PLAN_FILE}', { throwIfNoEntry: false })?.isFile() ? readFileSync('${PLAN_FILE}', 'utf8') : '';
 // No line may become a slash command, and no word a mention.
-const text = existsSync('${PLAN_FILE}') ? readFileSync('${PLAN_FILE}', 'utf8') : '';
 const plan = text.replace(/^([ \\t]*)\\//gm, '$1\\\\/').replace(/(?<!\\w)@/g, '@\\u200b');
 // GitHub takes 65,536 characters.
 const shown = plan.length <= 60000 ? plan : plan.slice(0, plan.lastIndexOf('\\n', 60000) + 1);
