@@ -22,8 +22,6 @@ const {
   secretObjects: _secretObjects,
   leaked: _leaked,
   scopes: _scopes,
-  auditPolicies: _auditPolicies,
-  images: _images,
   ...sharedFields
 } = (CLUSTER_RECORD as ObjectSchema).fields;
 
