@@ -127,7 +127,8 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         .render()
         .filter((f) => f.kind === 'manifest')
         .flatMap((f) => loadAll(f.text) as Manifest[])
-        .filter((m) => m.kind === 'ModuleConfig');
+        // The schemas of these releases lack the provider's module, which the hybrid example only enables.
+        .filter((m) => m.kind === 'ModuleConfig' && m.metadata.name !== 'cloud-provider-yandex');
       expect(manifests.length).toBeGreaterThan(1);
       for (const { metadata, spec } of manifests) {
         expect(judgeSettings(schemas, metadata.name, spec.settings ?? {})).toEqual([]);
