@@ -58,7 +58,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
   };
   const createWithOldLock = async (wish: object = {}): Promise<void> => {
     await create(wish);
-    const record = { ...recorded(), library: '0.3.0', network: undefined, unsent: undefined };
+    const record = { ...recorded(), library: '0.3.0', network: undefined, unsent: undefined, defaulted: undefined };
     toy.write(LOCK, JSON.stringify({ version: 2, clusters: { toy: record } }));
   };
 
