@@ -1,5 +1,7 @@
+import { createRequire } from 'node:module';
+
+import type * as Generator from 'json-schema-to-typescript';
 import type { JSONSchema, Options } from 'json-schema-to-typescript';
-import { compile } from 'json-schema-to-typescript';
 
 import { show } from '../../core/errors/format';
 import type { ModuleSchema } from '../../deckhouse/settings/module-schema';
@@ -46,6 +48,8 @@ export async function renderModule(source: ModuleSource, warn: (message: string)
   const schema = simplifySchema(source, warn);
   const words = name.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
   const stem = words.join('').replace(/^\d/, '_$&');
+  // A bundler follows a plain import, and would put the generator and its formatter into every program.
+  const { compile } = createRequire(__filename)('json-schema-to-typescript') as typeof Generator;
   // The generator would change the case of some names.
   const types = (await compile(toTypeSchema(schema), 'Settings', OPTIONS)).replace('Settings', `${stem}Settings`);
   const text = `${GENERATED_MARK}
