@@ -59,7 +59,9 @@ function adopt(program, locks) {
 
 function update(program, locks) {
   const result = synth(program, locks);
-  if (!existsSync(locks)) return { ...result, updates: [] };
+  // Earlier releases had no lock for single constructs.
+  const isOfConstructs = ({ shapes }) => shapes.every((shape) => shape.includes('"scopes":'));
+  if (!existsSync(locks)) return { ...result, apps: result.apps.filter((app) => !isOfConstructs(app)), updates: [] };
   const digest = require('../lib/tools/project/program-digest.ts').digestOfProgram();
   const updates = result.apps.map(({ lock, output }) => {
     const options = ['--lock', lock, '--output', output];

@@ -1,5 +1,5 @@
 // Deckhouse in Yandex Cloud: the tracked options of dhctl's machines, networks and instance classes.
-import { ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlYandexCloud, NodeGroup, YandexInstanceClass } from 'kvorum/deckhouse';
 
 const account = {
@@ -22,6 +22,7 @@ const tuned = {
 } as const;
 
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 1,
   distribution: new Deckhouse({ release: DeckhouseRelease.of('1.78') }),

@@ -1,5 +1,5 @@
 // An old Deckhouse release with its own registry, and a cluster with an arbiter on the LTS channel.
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { Cni, Deckhouse, DeckhouseRelease, NodeGroup, NodeGroupConfiguration } from 'kvorum/deckhouse';
 
 const ca = `-----BEGIN CERTIFICATE-----
@@ -16,6 +16,7 @@ ChV4Eg==
 `;
 
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 new MultiMasterCluster(app, 'old', {
   replicas: 1,
   distribution: new Deckhouse({

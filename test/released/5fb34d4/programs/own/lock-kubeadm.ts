@@ -1,5 +1,5 @@
 // kubeadm on existing hosts: its tracked options, with a stacked and with an external etcd.
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, ExternalEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import { EtcdConnection } from 'kvorum/etcd';
@@ -22,6 +22,7 @@ const hosts = (network: string): ExistingHosts =>
   });
 
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 new MultiMasterCluster(app, 'stacked', {
   replicas: 3,
   audit: AuditPolicy.recommended(),

@@ -9,6 +9,7 @@ import { MachineOs, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 const system = { os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true } }), parts: [new TimeSync({ servers: ['ntp.example.org'] })] };
 
 function addCluster(name: string, infrastructure: IInfrastructure): void {

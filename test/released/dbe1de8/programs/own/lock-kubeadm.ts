@@ -1,5 +1,5 @@
 // kubeadm on existing hosts: its tracked options, with a stacked and with an external etcd.
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, ExternalEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import { EtcdConnection } from 'kvorum/etcd';
@@ -35,6 +35,7 @@ BN+TnRfP06cAv8hicSIM
 `;
 
 const app = new ClusterApp();
+Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 new MultiMasterCluster(app, 'stacked', {
   replicas: 3,
   audit: AuditPolicy.recommended(),
