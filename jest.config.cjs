@@ -57,7 +57,7 @@ const SLOW = [
   'plan/(ordinary|delivered)-changes',
   'cluster/(many-hosts|mistakes|changes|held-changes|migrated-cloud|foreign-strategies|step-order|settings|names|mixed-up-props)',
   'deckhouse/nodes/host-groups',
-  'docs/(snippets|ci|docstrings|advice|generated-tables)',
+  'docs/(snippets|extend|ci|docstrings|advice|generated-tables)',
   'existing/(import|deckhouse-files|secrets/no-leak)',
   'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'libvirt/changes',

@@ -36,6 +36,8 @@ const SLOW_TESTS = [
   'yandex/(moving-hosts|leaving-workers)',
   'cluster/(held-changes|names|migrated-cloud|rendered-charts)',
   'tools/sent-objects',
+  'package/single-constructs',
+  'cluster/single-constructs/same-rows',
   'cli/adopt',
   'app/writer/killed',
   'kubeadm/hosts/certificate-renewal',
@@ -47,6 +49,7 @@ const SLOW_TESTS = [
   'machine/cloud-init',
   'package/(secrets|import)-command',
   'package/(environments|preview)',
+  'tools/plan-comment',
   'changes/rows',
   'cluster/foreign-strategies',
   'yandex/yandex-cloud',
@@ -64,7 +67,7 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/readme',
+  'conformance/(readme|cli/company-platform)',
   'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|deckhouse/settings|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',

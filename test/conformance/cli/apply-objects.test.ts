@@ -1,6 +1,6 @@
 /** What `kvorum apply` sends to a real API server. It has no kubelet, so no Pod runs. */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, globSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -151,7 +151,7 @@ describeConformance('the objects of kvorum apply', NEEDS, () => {
     it("are found if the lock does not say where they are, and are told from other people's", async () => {
       await applyMap('default', 'one', 'theirs');
       await create({ isBare: true, maps: { one: 'a', old: 'a' } });
-      await admin(`-n team apply -f ${toy.at('dist')}`);
+      await admin(`-n team apply -f ${globSync(toy.at('dist/*add-on*'))[0]}`);
       await kvorum('diff');
       toy.edit({ maps: { one: 'b' } });
       expect(await kvorum('apply --yes', 2)).toMatch(/also exists in default[^]*configmap old --namespace team/);
