@@ -48,5 +48,12 @@ export type { UpgradedPart } from '../runbooks/model/situation';
 export { CHANGES, ClusterChanges, Lock } from '../plan';
 export type { Change, ChangeEffect, ChangeFinding } from '../changes/change';
 export type { Delivery } from '../changes/delivery';
-export type { Acceptance, ClusterRecord, RecordedField, RecordedHost, Revision } from '../changes/lock/cluster-record';
+export type {
+  Acceptance,
+  ClusterRecord,
+  RecordedField,
+  RecordedHost,
+  RecordedImages,
+  Revision,
+} from '../changes/lock/cluster-record';
 export type { WrittenPlan } from '../changes/written-plan';

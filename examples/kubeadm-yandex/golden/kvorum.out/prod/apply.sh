@@ -646,7 +646,7 @@ require_assumed_zones() {
     "Nothing was changed. Set its zones in the program. If kvorum 0.5.0 or earlier has created it without any, they are: zones: ['ru-central1-a', 'ru-central1-b', 'ru-central1-d']"
 }
 
-# require_current_stacks: `cdk8s synth` writes this script but not the stacks, and `cdktf synth` only the stacks.
+# require_current_stacks: `cdktf synth` writes the stacks, but not this script.
 require_current_stacks() {
   local id digest outdated=''
   [ -r "$here/stacks.txt" ] || fail "$here/stacks.txt is missing: synthesize the program"
@@ -654,7 +654,7 @@ require_current_stacks() {
     [[ $id = '#' || $(cat "$folder/$id/kvorum-digest.txt" 2> /dev/null) = "$digest" ]] || outdated+=" $id"
   done < "$here/stacks.txt"
   [ -z "$outdated" ] || fail "these stacks in $folder differ from the program that wrote this script:$outdated." \
-    'Run the program without cdk8s or cdktf, so that it writes both'
+    'Run cdk8s synth or the program itself, so that it writes both'
 }
 
 # require_own_state: two projects may have the same key in one bucket. Terraform would then make the other cluster's resources match
