@@ -29,11 +29,17 @@ export const RECORD_FILES = 'deployment';
  * Writes a cluster's record, and compares it with the lock if there is one. A change that the cluster would reject is
  * an error, and values that need a runbook keep their deployed form.
  *
+ * @param deployed Its record in the lock.
  * @param plans The runbooks that the distribution has generated for the change.
  * @param earlier Runbook runs that were started.
  */
-export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | Refusal)[], earlier: EarlierRuns): void {
-  const { chart, folder, deployed } = cluster.context;
+export function watchChanges(
+  cluster: RecordedCluster,
+  deployed: ClusterRecord | undefined,
+  plans: readonly (Plan | Refusal)[],
+  earlier: EarlierRuns,
+): void {
+  const { chart, folder } = cluster.context;
   const files = new Construct(chart, RECORD_FILES);
   const write = (id: string, produce: () => string): void => {
     new OutputFile(files, id, { path: `${folder}/${id}.json`, content: FileContent.lazy(produce) });

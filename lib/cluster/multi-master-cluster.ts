@@ -108,7 +108,7 @@ export class MultiMasterCluster extends Chart {
     const taken: object[] = [];
     const secrets = new Set<SecretValue>();
     try {
-      this.context.deployed = nameCluster(this, given);
+      const deployed = nameCluster(this, given);
       this.name = this.context.folder;
       this.distribution =
         given.distribution ?? new Deckhouse({ release: DeckhouseRelease.find(this) ?? DeckhouseRelease.DEFAULT });
@@ -121,6 +121,8 @@ export class MultiMasterCluster extends Chart {
       watchPlainApp(this);
       watchPlainSecrets(this);
       this.context.login = given.login;
+      // The strategies cannot read the record of another distribution. Its comparison rejects the change.
+      this.context.deployed = deployed?.platform === distribution.name ? deployed : undefined;
       setDeployedJobs(this, deployedJobsOf(this.context));
       if (wantsRunbooks) writeBackupScripts(this.context, () => this.hosts.hosts);
       const choice = { distribution, infrastructure, endpoint, ...options };
@@ -143,7 +145,7 @@ export class MultiMasterCluster extends Chart {
       watchIgnoredPolicies(this.context, cluster.distribution);
       reportUnusedSsh(this.context, cluster.hosts, distribution);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
-      watchChanges(recorded, plans, earlier);
+      watchChanges(recorded, deployed, plans, earlier);
       Findings.of(this).addCheck(() => checkRecordedSettings(this, recorded.describe()));
       // Cloud clusters each have their own network, so equal addresses there are different machines.
       if (infrastructure instanceof ExistingHosts) compareHosts(this, this.hosts.hosts);

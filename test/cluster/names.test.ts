@@ -164,6 +164,17 @@ it.each([
   expect(changed(wrapped(kind, { name: 'live', moved: { prod: 'live' } }), lock).text).toContain(result);
 });
 
+it.each([
+  [inDhctlCloud, withBackup],
+  [withBackup, inDhctlCloud],
+])('the name of a running cluster of another distribution is rejected as such', (before, after) => {
+  const lock = adopted(wrapped(before, { name: 'prod' }), folder());
+  const errors = errorsOf(() => appOf(wrapped(after, { name: 'prod' }), { lock }).render());
+  expect(errors.map(({ message }) => message)).toContainEqual(
+    expect.stringMatching(/^KV8511.*(?:kubeadm -> Deckhouse|Deckhouse -> kubeadm)/),
+  );
+});
+
 it('clusters of different distributions share the names of a cloud folder', () => {
   const app = ClusterApp.forTesting();
   inDhctlCloud(new Construct(app, 'a'), 'cluster');
