@@ -33,8 +33,11 @@ export function rememberSynth(outputs: readonly string[]): void {
  * @param clusters The clusters that matter. Empty for all.
  */
 export function isOutdated(output: string, clusters: readonly string[] = []): boolean {
-  const folders = clusters.length === 0 ? [output] : clusters.map((name) => join(output, name));
-  return folders.map(compareSources()).includes(false);
+  const hasSameSources = compareSources();
+  const ofApp = hasSameSources(output);
+  return clusters.length === 0
+    ? ofApp === false
+    : clusters.some((name) => (hasSameSources(join(output, name)) ?? ofApp) === false);
 }
 
 /**

@@ -92,3 +92,16 @@ it('two apps do not share a manifests folder', () => {
   expect(project.synth()).toMatchObject({ status: 1, stderr: expect.stringContaining('KV1509') });
   expect(filesOf('dev', true)).toEqual({});
 });
+
+it('accept says which clusters have no output, and adopts one from a preview', () => {
+  project.addSecrets('dev');
+  expect(project.kvorum('apply dev --dry-run')).toMatchObject(OK);
+  const missing = expect.stringMatching(
+    /^[^\n]*kvorum.out has no output of prod[^\n]*--output preview\/kvorum.out`.?\n$/,
+  );
+  expect(project.kvorum('accept --adopt prod')).toMatchObject({ status: 1, stderr: missing });
+  expect(project.kvorum('accept --adopt')).toMatchObject({ status: 0, stderr: missing });
+  expect(project.synth({ KVORUM_PREVIEW: '1' })).toMatchObject(OK);
+  expect(project.kvorum('accept --adopt prod --output preview/kvorum.out')).toMatchObject(OK);
+  expect(project.kvorum('plan')).toMatchObject({ status: 0, stdout: expect.stringMatching(/dev[^]*prod/) });
+});

@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+
 import { isOutdated } from '../../app/last-synth';
 import { Lock } from '../../changes/lock/lock';
 import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
@@ -8,7 +10,7 @@ import { rejectSharedEntries } from '../../tools/accept/single-constructs';
 import { clustersBelow } from '../../tools/project/deployed-clusters';
 import type { ClusterPlaces } from '../../tools/project/output-places';
 import { clustersAt, withClusterPlaces } from '../../tools/project/output-places';
-import { UsageError } from '../../tools/system/errors';
+import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
@@ -56,6 +58,21 @@ function withoutUnlockedConstructs(places: readonly ClusterPlaces[]): readonly C
   return locked.length === 0 ? places : locked;
 }
 
+function namesAt({ output, names }: ClusterPlaces): readonly string[] {
+  return names.length > 0 ? names : clustersBelow(output).map(({ name }) => name);
+}
+
+/** @throws CommandError if a cluster that was asked for has no output. */
+function reportMissingOutput({ output, names, planned = [] }: ClusterPlaces, err: TextSink): void {
+  const written = new Set(clustersBelow(output).map(({ name }) => name));
+  const missing = planned.filter((name) => !written.has(name) && (names.length === 0 || names.includes(name)));
+  if (missing.length === 0) return;
+  const problem = `${output} has no output of ${missing.join(', ')}`;
+  const fix = `run the program first. Without the secrets, run it with KVORUM_PREVIEW=1, and add \`--output ${join('preview', output)}\``;
+  if (names.length > 0 || written.size === 0) throw new CommandError(`${problem}: ${fix}`);
+  err.write(`${problem}, so the lock stays as it is for ${missing.length === 1 ? 'that cluster' : 'those'}: ${fix}.\n`);
+}
+
 function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSink, err: TextSink): number {
   if (readsOutput(values)) {
     rejectSharedEntries(
@@ -69,11 +86,12 @@ function acceptAt(places: readonly ClusterPlaces[], values: Values, out: TextSin
     const names = places.flatMap((one) => one.names).join(' or ');
     throw new UsageError(`${option} applies to a single cluster: name ${names}`);
   }
+  if (readsOutput(values)) for (const place of places) reportMissingOutput(place, err);
   // A wrong name must not be noticed only after the first lock has changed.
   if (places.length > 1 && readsOutput(values)) clustersAt(places);
   const usesLastSynth = ({ output, constructs = [] }: ClusterPlaces): boolean =>
     readsOutput(values) && (constructs.length === 0 || clustersBelow(output).length > 0);
-  const outdated = new Set(places.filter((place) => usesLastSynth(place) && isOutdated(place.output, place.names)));
+  const outdated = new Set(places.filter((place) => usesLastSynth(place) && isOutdated(place.output, namesAt(place))));
   if (outdated.size > 0) {
     err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }

@@ -7,6 +7,7 @@ import { runbooksIn } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import { isInScopes, isOfConstructs } from '../../changes/lock/record-parts';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { PLAIN, styleOf } from '../../core/terminal/style';
 import { rejectSharedEntries } from '../../tools/accept/single-constructs';
 import { describeOutsideCharts } from '../../tools/apply/review/outside-charts';
@@ -75,7 +76,12 @@ export function plan({ positionals, values }: Args<'plan'>, out: TextSink, err: 
   const lock = Lock.read(places.lock);
   if (lock === undefined) throw noLock(places);
   const clusters = synthesizedRecords(values, positionals);
-  if (isOutdated(places.output, positionals)) {
+  if (
+    isOutdated(
+      places.output,
+      clusters.map(({ name }) => name),
+    )
+  ) {
     err.write(
       'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
     );
@@ -218,12 +224,14 @@ function show(
   for (const { name, places, wanted } of unknown) {
     const how = isOfConstructs(wanted)
       ? describeAdoption(places, name)
-      : `create it with \`npx kvorum apply\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}`;
+      : `create it with \`npx kvorum apply ${quoteBashWord(name)}\` or, once it is running, run ${acceptCommand(places, '--adopt', name)}`;
     err.write(`${name} is not in the lock: ${how}\n`);
   }
   if (missing.length > 0) {
+    const hint =
+      unknown.length === 0 ? '' : ' If you have moved the construct of one, set its `name` to that in the lock.';
     err.write(
-      `The lock also has ${missing.join(', ')}: these belong to other programs, or no longer exist (\`kvorum accept --forget\`).\n`,
+      `The lock also has ${missing.join(', ')}: these belong to other programs, or no longer exist (\`kvorum accept --forget\`).${hint}\n`,
     );
   }
   return exitCode([...known, ...(parts ?? []).map(({ since }) => since)].flatMap(({ changes }) => changes));

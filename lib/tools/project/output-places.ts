@@ -3,7 +3,14 @@ import { relative } from 'node:path';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { ClusterFiles, SynthesizedCluster } from './deployed-clusters';
-import { constructsBelow, lockPath, outputPath, recordsBelow, synthesizedRecords } from './deployed-clusters';
+import {
+  clustersBelow,
+  constructsBelow,
+  lockPath,
+  outputPath,
+  recordsBelow,
+  synthesizedRecords,
+} from './deployed-clusters';
 import type { ProgramPlaces } from './planned-apps';
 import type { Program } from './program';
 import { readProgram } from './program';
@@ -16,6 +23,8 @@ export interface ClusterPlaces extends ProgramPlaces {
   readonly names: readonly string[];
   /** The program's single constructs, if it was run. Their synth may have stopped, so the output folder can be older. */
   readonly constructs?: readonly SynthesizedCluster[];
+  /** The names of the program's clusters, if it was run. A command for one of them writes no output for the others. */
+  readonly planned?: readonly string[];
 }
 
 /** The program that tells where the clusters are. Undefined if `--output` does, or there is no `cdk8s.yaml`. */
@@ -73,6 +82,7 @@ function placesOf(apps: readonly AppPlan[], given: ClusterPlaces, lock: string |
       lock: app.lock === null ? given.lock : relative('.', app.lock),
       names: recordsBelow(app.folder).map(({ name }) => name),
       constructs: constructsBelow(app.folder),
+      planned: clustersBelow(app.folder).map(({ name }) => name),
     }))
     .filter(({ names }) => names.length > 0);
   const ofLock = all.filter((one) => lock === undefined || one.lock === relative('.', lock));
@@ -80,7 +90,7 @@ function placesOf(apps: readonly AppPlan[], given: ClusterPlaces, lock: string |
   const [first = given] = places;
   // A program may be run once for each cluster, so its output can have more clusters than this run.
   if (places.every((one) => one.output === first.output && one.lock === first.lock)) {
-    return [{ ...first, names: given.names }];
+    return [{ ...first, names: given.names, planned: places.flatMap(({ planned }) => planned) }];
   }
   if (given.names.length === 0) return places;
   const unknown = given.names.filter((name) => !places.some(({ names }) => names.includes(name)));
