@@ -41,10 +41,15 @@ describeConformance('the README', { judges: ['cdk8s'] }, () => {
   const inProject = (text: string) => `cd ~/project\n${text}`;
 
   step('adds kvorum to an empty project, which synthesizes and previews', async () => {
-    writeFileSync(join(home, 'project/main.mts'), shown('ts')[0]!);
-    const install = (text: string) => inProject(text.replace(/^npm install git.*/m, 'cp -a ~/downloads node_modules'));
-    expect(await follow('Add it to a project', install)).toMatch(/- dist\/prod\.k8s\.yaml[^]*warning KV2501/);
-    expect(readFileSync(join(home, 'project/preview/dist/prod.k8s.yaml'), 'utf8')).toContain(shown('yaml')[0]);
+    writeFileSync(join(home, 'project/main.ts'), shown('ts')[0]!);
+    const install = (text: string) =>
+      inProject(text.replace(/^npm install git.*/m, 'cp -a ~/downloads node_modules && echo {} > package.json'));
+    const output = await follow('Add it to a project', install);
+    expect(output).toMatch(/- dist\/prod\.k8s\.yaml[^]*warning KV2501[^]*- preview\/dist\/prod\.k8s\.yaml/);
+    expect(output).not.toContain('Warning:');
+    for (const folder of ['dist', 'preview/dist']) {
+      expect(readFileSync(join(home, 'project', folder, 'prod.k8s.yaml'), 'utf8')).toContain(shown('yaml')[0]);
+    }
   });
 
   step('creates a kubeadm project, up to the first change of a host', async () => {
@@ -55,7 +60,7 @@ describeConformance('the README', { judges: ['cdk8s'] }, () => {
 
   step('creates a lock, shows the plan, and holds the change back', async () => {
     await follow('The lock and the plan', inProject);
-    edit(join(home, 'project/main.mts'), ['replicas: 3', 'replicas: 1']);
+    edit(join(home, 'project/main.ts'), ['replicas: 3', 'replicas: 1']);
     expect(await reader.type(inProject('npx kvorum plan || [ $? = 3 ]\nnpx cdk8s synth'))).toContain(shown('text')[1]);
     expect(readFileSync(join(home, 'project/dist/prod.k8s.yaml'), 'utf8')).toContain(shown('yaml')[0]);
   });

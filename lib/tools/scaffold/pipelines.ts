@@ -13,7 +13,7 @@ export function renderPipeline(ci: Choices['ci']): Readonly<Record<string, strin
 }
 
 /** cdk8s-cli is not a dependency of the project, because it would add about 90 MB to every install. */
-const CDK8S_SYNTH = 'npx --yes cdk8s-cli@2.207.105 synth --no-check-upgrade';
+const CDK8S_SYNTH = 'npx --yes cdk8s-cli@2.207.105 synth --output preview/dist --no-check-upgrade';
 
 const SYNTH_COMMENT = '# A preview goes to preview/, and needs no secrets. Change the 0 to 1 to fail on warnings.';
 const SYNTH = `KVORUM_PREVIEW=1 KVORUM_FAIL_ON_WARNINGS=0 ${CDK8S_SYNTH}`;
