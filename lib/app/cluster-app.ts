@@ -150,7 +150,7 @@ export class ClusterApp extends App {
     const cut = placeErrors.length > 0 ? [] : settleKilledRuns(unsettled);
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
     const earlier = cut.map((message): Finding => ({ type: APP.cutOff, scope: this, details: { message } }));
-    const { files: rendered, charts, states, errors, findings } = this.synthesize(earlier);
+    const { files: rendered, charts, states, errors, findings } = this.synthesize(this.sharedPlaces, earlier);
     const clusters = namedClusters(this)
       .filter((cluster) => selection.has(cluster))
       .map(nameOf);
@@ -211,7 +211,7 @@ export class ClusterApp extends App {
 
   /** Writes the plan for the command, instead of the output. */
   private plan(folder: string): void {
-    const { files, charts, steps, states, errors, findings } = this.synthesize();
+    const { files, charts, steps, states, errors, findings } = this.synthesize(this.sharedPlaces);
     // The command is about a cluster of another app.
     const warnings = setting(PLAN_OUTPUT) === undefined ? findings.warnings : [];
     const kept = this.keptFiles?.validate(states) ?? [];
@@ -276,12 +276,13 @@ export class ClusterApp extends App {
   }
 
   private checked(): Synthesis {
-    const synthesis = this.synthesize();
+    // What is not written takes no place from another app.
+    const synthesis = this.synthesize(new SharedPlaces());
     if (synthesis.errors.length > 0) raise(joinErrors(sortErrors(synthesis.errors)));
     return synthesis;
   }
 
-  private synthesize(earlier: readonly Finding[] = []): Synthesis {
+  private synthesize(sharedPlaces: SharedPlaces, earlier: readonly Finding[] = []): Synthesis {
     if (this.#isSynthesizing) {
       const message = 'synth, render or synthYaml was called while a synth of the app is already running';
       raise(new KvorumError(APP.nestedSynth, this, { message }));
@@ -289,13 +290,18 @@ export class ClusterApp extends App {
     this.#isSynthesizing = true;
     markAppUsed(this);
     try {
-      return synthesize(this, this.options, earlier);
+      return synthesize(this, { ...this.options, sharedPlaces }, earlier);
     } finally {
       this.#isSynthesizing = false;
     }
   }
 
-  private get options(): SynthesisOptions {
+  /** Each app of a test is a program of its own. */
+  private get sharedPlaces(): SharedPlaces {
+    return this.#isTesting || 'it' in globalThis ? new SharedPlaces() : SharedPlaces.OF_PROGRAM;
+  }
+
+  private get options(): Omit<SynthesisOptions, 'sharedPlaces'> {
     const { recordConstructMetadata } = this as unknown as { readonly recordConstructMetadata: boolean };
     return {
       type: this.yamlOutputType,
@@ -305,8 +311,6 @@ export class ClusterApp extends App {
       resolver: this.#resolver,
       host: this.#host,
       places: this.places,
-      // Each app of a test is a program of its own.
-      sharedPlaces: this.#isTesting || 'it' in globalThis ? new SharedPlaces() : SharedPlaces.OF_PROGRAM,
       isCalledByCdktf: this.isCalledByCdktf,
       // Neither a test nor the recovery of a lock writes files that GitOps reads.
       asksBeforeMoves: !this.#isTesting && setting(PLAN_WITHOUT_LOCK) === undefined,

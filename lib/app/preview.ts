@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 
 import { isSwitchedOn, setting } from '../core/settings';
@@ -87,7 +87,16 @@ export function guardPreview(emptied: string | undefined): void {
   }
 }
 
-/** Removes the marker that an earlier preview has left in a folder of real manifests. */
+/**
+ * Removes the marker that an earlier preview has left in a folder of real manifests.
+ *
+ * @throws KV1545 if it cannot be removed.
+ */
 export function removePreviewMarker(folder: string): void {
-  rmSync(join(folder, MARKER_FILE), { force: true });
+  const marker = join(folder, MARKER_FILE);
+  try {
+    if (existsSync(marker)) rmSync(marker);
+  } catch (e) {
+    throw writeError(e);
+  }
 }

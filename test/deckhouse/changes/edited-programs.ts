@@ -126,6 +126,8 @@ export const EDITS: Readonly<Record<string, Edit>> = {
   'count: lower, without that StaticNode': (d) => (d.ownCount = (d.ownNodes.pop(), d.ownNodes.length)),
   'infrastructure: removed': ofCluster('infrastructure', undefined),
   'distribution: removed': ofCluster('distribution', undefined),
+  'name: of the cluster': (d, pick) => (d.cluster.name = pick(['prod', 'live', undefined])),
+  'manifestsFolder: set': ofCluster('manifestsFolder', 'prod'),
   'runbooks: off': ofCluster('runbooks', false),
   'login: set': ofCluster('login', { user: 'ops' }),
   'etcd: a schedule': ofCluster('etcd', { backup: { schedule: '0 1 * * *' } }),

@@ -58,7 +58,7 @@ function runClusterApp(draft: Draft): Output {
   const app = new ClusterApp({ lock: draft.lock });
   build(app, draft);
   const files = app.render();
-  const textOf = (name: string) => files.find(({ path }) => path === `${draft.id}/${name}`)?.text;
+  const textOf = (name: string) => files.find(({ path }) => path.endsWith(`/${name}`))?.text;
   return {
     manifests: files.filter(({ kind }) => kind === 'manifest').flatMap(({ text }) => loadAll(text) as Manifest[]),
     record: textOf('shape.json'),
@@ -161,7 +161,7 @@ describe.each(Object.keys(FIRST_DRAFTS))('%s', (first) => {
   const random = randomNumbers(first.length);
 
   it('survives each edit, alone and together with fewer masters', () => {
-    const bypasses = names.filter((name) => /^(?:id|folder|app|lock|moved|runbooks):/.test(name));
+    const bypasses = names.filter((name) => /^(?:(?:id|folder|app|lock|moved|runbooks):|name: of)/.test(name));
     const groups = [...names.map((name) => [name]), ...bypasses.map((name) => [name, 'replicas: one'])];
     expect(groups.flatMap((edits) => walk(first, [edits], random))).toEqual([]);
   });
