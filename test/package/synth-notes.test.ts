@@ -48,7 +48,7 @@ describe('a synth that succeeds', () => {
       env: { ...process.env, SHELL: '/bin/sh' },
     });
     expect(stdout.replaceAll('\r', '')).toMatch(
-      /kvorum: wrote the clusters a, bb\n {2}dist {8}\d files, new or changed: a\.k8s\.yaml, .*\n {2}kvorum\.out {2}\d+ files, new or changed: .*\n/,
+      /kvorum: wrote the clusters a, bb\n {2}dist {8}\d files, new or changed: a\/a\.k8s\.yaml, .*\n {2}kvorum\.out {2}\d+ files, new or changed: .*\n/,
     );
   });
 });

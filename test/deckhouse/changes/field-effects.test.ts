@@ -203,6 +203,8 @@ it('another audit policy restarts the API servers', () => {
     });
   expect(rows(audited('events'), audited('endpoints'))).toEqual([
     expect.stringMatching(/^~ Secret kube-system\/audit-policy .*restarts the control plane.*only the API server/),
+    expect.stringMatching(/- rules\[0\].*events/),
+    expect.stringMatching(/\+ rules\[0\].*endpoints/),
   ]);
 });
 

@@ -169,7 +169,7 @@ describe('in a running cluster', () => {
   test('apply.sh delivers kubelet settings, packages and runtimes to the hosts of the group', () => {
     const containerd = { ...GPU.containerd, defaultRuntime: 'nvidia' };
     const { text } = change(withGroup({ ...GPU, kubelet: { maxPods: 40 }, packages: ['runsc'], containerd }));
-    expect(text).toMatch(/machine gpu-0 .*apply\.sh delivers it.*config-1\.toml.*packages\/runsc.*settings\+merge/);
+    expect(text).toMatch(/machine gpu-0 .*updates hosts over SSH.*config-1\.toml.*packages\/runsc.*settings\+merge/);
     expect(text).not.toMatch(/\b(?:w1|m1|kubectl)\b/);
   });
 
