@@ -100,6 +100,18 @@ describeConformance('stacks that the last release applied', fakeCloudNeeds, () =
       expect(disruptions()).toEqual([]);
     });
 
+    step('label the running resources in place', async () => {
+      await project.edit('cluster.js', 'publicApi:', "labels: { team: 'platform' }, publicApi:");
+      expect(await project.kvorum('plan', 3)).toMatch(/yandex_vpc_network\.prod +labels/);
+      await project.apply();
+      await project.expectEmptyPlans();
+      const { resources } = cloud.world;
+      const unlabeled = resources.filter(({ name, labels }) => name?.startsWith('prod') && labels?.team !== 'platform');
+      expect(unlabeled.map(({ name }) => name)).toEqual([]);
+      expect(cloud.world.find('Network', 'prod').labels).toMatchObject({ team: 'platform' });
+      expect(disruptions()).toEqual([]);
+    });
+
     step('erase the user data, and nothing else', async () => {
       const machines = { worker_0: WITHOUT_USER_DATA, worker_4: WITHOUT_USER_DATA };
       const override = JSON.stringify({ resource: { yandex_compute_instance: machines } });
