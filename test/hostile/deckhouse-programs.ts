@@ -90,6 +90,14 @@ const kinds: readonly Program[] = [
     settings: { keyx: 'valx', nested: { a: ['lx'] } },
   })),
   inChart(
+    'TypedModuleConfig',
+    () => ({ settings: { keyx: 'valx' }, labels: { labelx: 'lvalx' } }),
+    (chart, props) => {
+      const schema = { type: 'object', properties: { keyx: { type: 'string' } } };
+      return new (class extends d.TypedModuleConfig {})(chart, 'x', { name: 'typed', version: 1, schema }, props);
+    },
+  ),
+  inChart(
     'StaticInstance',
     () => ({
       metadata: metadata('siname'),

@@ -55,7 +55,9 @@ test.each([
 ])('kvorum %s loads the type generator: %s', (command, isLoaded) => {
   const report = "process.on('exit', () => console.log(Object.keys(require.cache).join()));";
   writeFileSync(join(repo.folder, 'report.cjs'), report);
-  const { stdout } = repo.node('--require', './report.cjs', 'node_modules/kvorum/build/cli/main.js', command, 'none');
+  const schema = 'own.config-values.yaml';
+  writeFileSync(join(repo.folder, schema), 'type: object\nproperties: { size: { type: integer } }\n');
+  const { stdout } = repo.node('--require', './report.cjs', 'node_modules/kvorum/build/cli/main.js', command, schema);
   expect([stdout.includes('bundle/kvorum.js'), stdout.includes('json-schema-to-typescript')]).toEqual([true, isLoaded]);
 });
 
