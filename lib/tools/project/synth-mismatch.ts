@@ -81,7 +81,7 @@ function compareCluster(apps: readonly PlannedApp[], last: SynthesizedCluster): 
   return differences.length === 0 ? undefined : { ...mismatch, differences };
 }
 
-/** While a runbook is pending, the output also depends on the lock, so a changed lock can explain a difference. */
+/** The output also depends on the lock while a runbook is pending, and in the defaults that only a new cluster gets. */
 function isExplainedByLock(
   last: SynthesizedCluster,
   rerun: SynthesizedCluster,
@@ -91,6 +91,7 @@ function isExplainedByLock(
   if (lastPlan?.deployed === (deployed && digestOfCluster(deployed))) return false;
   // The lock decides which objects are in a record of single constructs.
   if (isOfConstructs(last.wanted)) return true;
+  if (last.wanted.defaulted !== undefined && deployed !== undefined) return true;
   const rerunPlan = readPlan(rerun.folder);
   return runbooksIn([...(lastPlan?.changes ?? []), ...(rerunPlan?.changes ?? [])]).length > 0;
 }
