@@ -31,7 +31,9 @@ export function printSynthSummary(names: readonly string[], folders: readonly Ou
   const isHidden = isPreview() && setting('CDK8S_OUTDIR') !== undefined && !process.stderr.isTTY;
   if (isCi() || isHidden) {
     const changes = news.length === 0 ? 'none changed' : `${news.length} new or changed`;
-    print([`kvorum: ${what} ${[`${counted(files.length, 'file')}${isPreview() ? ' in preview/' : ''}`, changes, ...more].join(', ')}`]);
+    print([
+      `kvorum: ${what} ${[`${counted(files.length, 'file')}${isPreview() ? ' in preview/' : ''}`, changes, ...more].join(', ')}`,
+    ]);
   } else if (process.stderr.isTTY) {
     const width = Math.max(...folders.map(({ name }) => name.length));
     const lines = folders.map(

@@ -1,6 +1,7 @@
 /** An environment variable. An empty one counts as not set. */
 export function setting(name: string): string | undefined {
-  return process.env[name] || undefined;
+  const value = process.env[name];
+  return value === '' ? undefined : value;
 }
 
 /** Whether an environment variable is set to anything but `0` or `false`. */

@@ -43,7 +43,11 @@ it('tracks each output separately, and does not report unknown outputs as outdat
   rememberSynth(['kvorum.out']);
   writeFileSync('main.ts', 'second');
   rememberSynth(['preview/kvorum.out']);
-  expect(['kvorum.out', 'preview/kvorum.out', 'other'].map((output) => isOutdated(output))).toEqual([true, false, false]);
+  expect(['kvorum.out', 'preview/kvorum.out', 'other'].map((output) => isOutdated(output))).toEqual([
+    true,
+    false,
+    false,
+  ]);
 });
 
 it('leaves folders without node_modules alone', () => {

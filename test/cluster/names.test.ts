@@ -270,9 +270,9 @@ describe('the manifests folder', () => {
     expect(codesOf(() => app.render())).toEqual(isShared ? ['KV1509'] : []);
   });
 
-  it('of a running cluster stays and is not shared, in any history of the other clusters', () => {
+  it('of a running cluster stays and is not shared, in any history of the other clusters', async () => {
     const step = fc.record({ names: fc.shuffledSubarray(['a', 'b', 'c'], { minLength: 1 }), adopts: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { minLength: 2, maxLength: 5 }), (steps) => {
         const lock = join(folder(), 'kvorum.lock.json');
         rmSync(lock, { force: true });
