@@ -159,9 +159,9 @@ describeConformance('kvorum apply', { judges: [...apiServerJudges, 'sops', 'age-
     it('must be named in a program with several', async () => {
       toy.edit({ clusters: ['toy', 'other'] });
       expect(await toy.kvorum('apply --yes')).toMatchObject({ code: 64, err: saying('name one: other, toy') });
-      expect(await toy.kvorum('apply toy --yes')).toMatchObject({ code: 0, err: saying('KV1509') });
+      expect(await toy.kvorum('apply toy --yes')).toMatchObject(SUCCESS);
       expect(Object.keys(JSON.parse(toy.read(LOCK)).clusters)).toEqual(['toy']);
-      toy.edit({ layout: 'FILE_PER_APP' });
+      toy.edit({ layout: 'FILE_PER_APP', sharesFolder: true });
       expect(await toy.kvorum('apply toy --yes')).toMatchObject({ code: 1, err: saying('objects of another cluster') });
     });
   });

@@ -64,10 +64,12 @@ const app = new ClusterApp({
   encryption: recipients && new SopsEncryption({ recipients, digestKey }),
 });
 const masters = Array.from({ length: replicas }, (_, i) => ({ name: `m${i}`, address: `192.0.2.${i + 1}` }));
+if (wish.sharesFolder) Findings.of(app).acknowledge('KV1509', 'each file is applied to its own cluster');
 for (const name of clusters) {
   const own = name === 'toy' ? masters : [{ name: 'other', address: '192.0.2.100' }];
   const infrastructure = new ExistingHosts({ masters: own });
-  new MultiMasterCluster(app, name, { replicas, distribution, infrastructure, login: wish.login });
+  const manifestsFolder = wish.sharesFolder && '.';
+  new MultiMasterCluster(app, name, { replicas, distribution, infrastructure, login: wish.login, manifestsFolder });
 }
 if (wish.hasOutsideChart) new ApiObject(new Chart(app, 'extras'), 'map', { apiVersion: 'v1', kind: 'ConfigMap' });
 app.synth();
