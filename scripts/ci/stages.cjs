@@ -37,7 +37,6 @@ const SLOW_TESTS = [
   'cluster/(held-changes|names|migrated-cloud|rendered-charts)',
   'tools/sent-objects',
   'package/single-constructs',
-  'cluster/single-constructs/same-rows',
   'cli/adopt',
   'app/writer/killed',
   'kubeadm/hosts/certificate-renewal',
@@ -48,7 +47,7 @@ const SLOW_TESTS = [
   'hostile/ways-out',
   'machine/cloud-init',
   'package/(secrets|import)-command',
-  'package/(environments|preview)',
+  'package/environments',
   'tools/plan-comment',
   'changes/rows',
   'cluster/foreign-strategies',
@@ -67,7 +66,6 @@ const SLOW_TESTS = [
 ];
 
 const REAL_PROGRAMS = [
-  'conformance/(readme|cli/company-platform)',
   'conformance/(kubeadm/config-validate|kubeadm/approve-kubelets|deckhouse/settings|machine/machine-hosts)',
   // Data loss.
   'conformance/runbooks/runbooks-(etcd|refused|lost-members|remove-member|salvage|selector|ssh|manual-edits|extra-files)',
