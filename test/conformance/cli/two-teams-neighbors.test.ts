@@ -33,6 +33,7 @@ const ARGUMENTS: Readonly<Record<CommandName, string>> = {
   init: '--yes',
   check: 'dist',
   import: 'dist',
+  'import-modules': 'cdk8s.yaml',
   explain: 'KV8501',
   plan: '',
   apply: '--yes --adopt --all-steps --overwrite-edits --wait 1',
